@@ -12,7 +12,7 @@ use super::rooms::{self, Reader};
 pub(crate) fn data(reader: Reader<'_>, reservation: &Reservation, change: &StayChange) -> Value {
     let totals = reservation.booker_totals();
     let at_hotel = Dues::of(reservation, reservation.updated_at).at_hotel + totals.due - totals.due_for_stay;
-    let money = |amount: i64| json!({"amount": amount, "currency": reservation.currency.code()});
+    let money = |amount: i64| super::money(amount, reservation.currency);
     let room = reservation.cancelled_stays.iter().find(|stay| Some(stay.number) == change.cancelled_room);
     json!({
         "paid": money(change.payable), "refund": money(change.refund), "penalty": money(change.penalty),

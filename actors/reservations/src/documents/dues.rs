@@ -5,7 +5,8 @@ use contracts::reservations::{Collection, FolioItem, Payer, Reservation, Schedul
 use domain::{Money, PaymentDue};
 use guest_texts::{Locale, text};
 use protocol::Timestamp;
-use serde_json::{Value, json};
+
+use crate::frame::zone;
 
 /// The parts of [`Totals::due_for_stay`](contracts::reservations::Totals::due_for_stay), in minor units.
 #[derive(Default)]
@@ -24,11 +25,8 @@ impl Dues {
     pub fn of(reservation: &Reservation, now: Timestamp) -> Self {
         let mut dues = Self::default();
         if !reservation.was_confirmed() {
-            return if reservation.open_option().is_some() {
-                Self::of_option(reservation, now)
-            } else {
-                dues
-            };
+            let is_option = reservation.open_option().is_some();
+            return if is_option { Self::of_option(reservation, now) } else { dues };
         }
         let due = reservation.totals().due_for_stay;
         let overdue = reservation.automatic_at(now).collectable;
@@ -80,8 +78,8 @@ impl Dues {
         Self { charging: 0, owed, deposit, scheduled, at_hotel }
     }
 
-    /// The rows between the total and the amount that is paid at the hotel, each with `label` and `text`. There are none if nothing is due.
-    pub fn rows(&self, locale: Locale, reservation: &Reservation) -> Vec<Value> {
+    /// The rows between the total and the amount that is paid at the hotel, each a label and a text. There are none if nothing is due.
+    pub fn rows(&self, locale: Locale, reservation: &Reservation) -> Vec<(String, String)> {
         let totals = reservation.booker_totals();
         let folio = &reservation.folio;
         let is_option = reservation.open_option().is_some();
@@ -115,8 +113,7 @@ impl Dues {
             ));
         }
         for charge in &self.scheduled {
-            let day =
-                crate::frame::zone::today(&crate::frame::zone::named(&reservation.time_zone), charge.at);
+            let day = zone::today(&zone::named(&reservation.time_zone), charge.at);
             let amount = amount(charge.amount);
             let date = language::date(locale, day.civil(), language::DateStyle::Short);
             rows.push(match card {
@@ -135,7 +132,7 @@ impl Dues {
         if let Some(card) = card.filter(|_| only_guarantees && reservation.is_on_credit()) {
             rows.push((text!(locale, "guarantee"), text!(locale, "guarantee-card", card = card)));
         }
-        rows.into_iter().map(|(label, text)| json!({"label": label, "text": text})).collect()
+        rows
     }
 
     /// How the fees of a cancellation or no-show are settled. Empty if they were deducted from a prepayment.
@@ -162,10 +159,10 @@ impl Dues {
 }
 
 /// A row, in the format of [`Dues::rows`], for the amount billed to a company.
-pub(super) fn company_row(locale: Locale, reservation: &Reservation) -> Option<Value> {
+pub(super) fn company_row(locale: Locale, reservation: &Reservation) -> Option<(String, String)> {
     let amount =
         Some(Money::new(reservation.company_total(), reservation.currency)).filter(|part| part.amount > 0)?;
-    Some(json!({"label": text!(locale, "billed-to-company"), "text": guest_texts::amount(locale, amount)}))
+    Some((text!(locale, "billed-to-company"), guest_texts::amount(locale, amount)))
 }
 
 fn has_ended(reservation: &Reservation) -> bool {

@@ -13,7 +13,8 @@ use crate::frame::zone;
 
 /// The file, in the guest's language. It contains no secret link, because calendars are shared.
 pub fn calendar_file(links: &BookingLinks, reservation: &Reservation, hotel: &Hotel) -> String {
-    let locale = guest_texts::locale(&reservation.booker.details.language);
+    let reader = Reader::guest(reservation, hotel);
+    let locale = reader.locale;
     let quote = &reservation.standing_quote();
     let stay = quote.stay;
     let title = match links.is_test(hotel, reservation) {
@@ -26,16 +27,12 @@ pub fn calendar_file(links: &BookingLinks, reservation: &Reservation, hotel: &Ho
     let time_zone = zone::named(&hotel.time_zone);
     let start = hotel.times.check_in.on(stay.check_in(), &time_zone);
     let end = hotel.times.check_out.on(stay.check_out(), &time_zone);
-    let rooms = rooms::list(Reader { locale, translations: Some(hotel) }, reservation);
+    let rooms = rooms::list(reader, reservation);
+    let translated = quote.translated(hotel, locale.language.code());
     let mut event = Event::new()
         .uid(&format!("{}@{}", reservation.id, links.host()))
         .summary(&title)
-        .description(&description(
-            locale,
-            &quote.translated(hotel, locale.language.code()),
-            rooms,
-            hotel.times,
-        ))
+        .description(&description(locale, &translated, rooms, hotel.times))
         .location(&location.join(", "))
         .url(&links.plain_link(reservation.id))
         .append_property(Property::new("SEQUENCE", (reservation.version - 1).to_string()))

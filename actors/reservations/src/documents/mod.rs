@@ -11,7 +11,7 @@ use contracts::pdf::{self, RenderDocument};
 use contracts::reservations::{
     BookingNumber, CancelledBy, GetGuestContact, GetHotelTime, Reservation, State,
 };
-use domain::{Hotel, HotelId, ReservationId};
+use domain::{Currency, Hotel, HotelId, ReservationId};
 use group::{Call, Client, Failure, Unavailable};
 use guest_texts::GuestFile;
 use protocol::Timestamp;
@@ -103,11 +103,7 @@ pub fn data(
     link: &str,
     now: Timestamp,
 ) -> Value {
-    let reader = Reader {
-        locale: guest_texts::locale(&reservation.booker.details.language),
-        translations: Some(hotel),
-    };
-    data_for(reader, links, reservation, hotel, link, now)
+    data_for(Reader::guest(reservation, hotel), links, reservation, hotel, link, now)
 }
 
 /// [`data`] for any reader.
@@ -129,24 +125,26 @@ pub(crate) fn data_for(
     let quote = &quote;
     let dues = Dues::of(reservation, now);
     let stay = quote.stay;
-    let currency = quote.currency.code();
+    let money = |amount: i64| money(amount, quote.currency);
     // After a room move, each night's line names its rooms.
     let has_moved = stay.nights().any(|night| reservation.other_rooms_on(night).is_some());
-    let line = |(night, amount): (domain::Date, i64)| {
+    let with_room = |(night, amount): (domain::Date, i64)| {
         let (rooms, name) = reservation.other_rooms_on(night).unwrap_or((quote.rooms, &quote.room_name));
         let room = has_moved.then(|| contracts::payments::rooms_text(rooms, hotel.translate(language, name)));
-        json!({"date": night.to_string(), "amount": amount, "room": room})
+        (night, amount, room)
     };
-    let lines: Vec<_> = quote.nights_with_rooms().map(line).collect();
+    let nights: Vec<_> = quote.nights_with_rooms().map(with_room).collect();
+    let lines: Vec<_> = nights
+        .iter()
+        .map(|(night, amount, room)| json!({"date": night.to_string(), "amount": amount, "room": room}))
+        .collect();
     // Group consecutive nights in the same rooms, so that the confirmation of a long stay fits on one page.
-    let nights: Vec<_> = quote.nights_with_rooms().zip(&lines).collect();
     let periods: Vec<_> = nights
-        .chunk_by(|((one, _), line), ((next, _), other)| one.plus_days(1) == *next && line["room"] == other["room"])
+        .chunk_by(|(one, _, room), (next, _, next_room)| one.plus_days(1) == *next && room == next_room)
         .map(|run| {
-            let first = run[0].1;
-            let last = run[run.len() - 1].1;
-            let amount: i64 = run.iter().map(|((_, amount), _)| amount).sum();
-            json!({"date": first["date"], "last": last["date"], "nights": run.len(), "room": first["room"], "amount": amount})
+            let ((first, _, room), (last, ..)) = (&run[0], &run[run.len() - 1]);
+            let amount: i64 = run.iter().map(|(_, amount, _)| amount).sum();
+            json!({"date": first.to_string(), "last": last.to_string(), "nights": run.len(), "room": room, "amount": amount})
         })
         .collect();
     let extra = |booked| json!({"text": guest_texts::extra_text(locale, booked), "amount": booked.price(quote.currency)});
@@ -160,7 +158,7 @@ pub(crate) fn data_for(
     let ages: Vec<_> = quote.children.iter().map(u8::to_string).collect();
     // Earlier refunds were announced in earlier mails.
     let ordered = if let State::Cancelled { refund, .. } = reservation.state { refund } else { 0 };
-    let refund = (ordered > 0).then(|| json!({"amount": ordered, "currency": currency}));
+    let payments = dues::company_row(locale, reservation).into_iter().chain(dues.rows(locale, reservation));
     json!({
         "language": locale.tag(), "public_url": links.root(),
         "hotel": {
@@ -178,7 +176,7 @@ pub(crate) fn data_for(
             "room_type": if quote.combined.is_empty() { quote.room_name.clone() } else { quote.rooms_text() },
             "rate_plan": quote.plan_name, "rooms": quote.rooms, "guests": quote.guests,
             "check_in": stay.check_in().to_string(), "check_out": reservation.departure().to_string(),
-            "nights": quote.nights_with_rooms().count(),
+            "nights": nights.len(),
             "requests": reservation.booker.requests.as_deref().unwrap_or_default(),
             "reference": reservation.booker.reference.as_deref().unwrap_or_default(),
             "arrival_time": details.arrival.map(|time| time.to_string()).unwrap_or_default(),
@@ -194,13 +192,13 @@ pub(crate) fn data_for(
         "extras": extras,
         "taxes": taxes,
         "taxes_at_hotel": taxes_at_hotel,
-        "total": {"amount": quote.total, "currency": currency},
-        "payments": dues::company_row(locale, reservation).into_iter().chain(dues.rows(locale, reservation)).collect::<Vec<_>>(),
+        "total": money(quote.total),
+        "payments": payments.map(|(label, text)| json!({"label": label, "text": text})).collect::<Vec<_>>(),
         // The amount payable at the hotel; null if there is none.
-        "due": (dues.at_hotel > 0).then(|| json!({"amount": dues.at_hotel, "currency": currency})),
+        "due": (dues.at_hotel > 0).then(|| money(dues.at_hotel)),
         "is_paid": totals.due_for_stay == 0 && reservation.company_total() == 0,
-        "penalty": {"amount": reservation.penalty(), "currency": currency},
-        "refund": refund,
+        "penalty": money(reservation.penalty()),
+        "refund": (ordered > 0).then(|| money(ordered)),
         "cancellation": {
             "text": cancellation_text::text(locale, reservation, hotel, now),
             "settlement": cancellation_text::settlement(locale, reservation, now),
@@ -219,6 +217,11 @@ fn language_name(reader: language::Locale, tag: &str) -> &str {
     let is_english = reader.language == language::Language::English;
     language::Language::of_tag(tag)
         .map_or(tag, |known| if is_english { known.english_name() } else { known.name() })
+}
+
+/// An amount in minor units, as the templates' filter `money` takes it.
+pub(crate) fn money(amount: i64, currency: Currency) -> Value {
+    json!({"amount": amount, "currency": currency.code()})
 }
 
 /// RFC 3339, in UTC.

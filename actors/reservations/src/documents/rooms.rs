@@ -29,6 +29,12 @@ pub(crate) struct Reader<'a> {
     pub translations: Option<&'a domain::Hotel>,
 }
 
+impl<'a> Reader<'a> {
+    pub fn guest(reservation: &Reservation, hotel: &'a domain::Hotel) -> Self {
+        Self { locale: guest_texts::locale(&reservation.booker.details.language), translations: Some(hotel) }
+    }
+}
+
 /// Empty if the rooms are identical and have no guest names, because the booking's summary then describes
 /// them.
 pub(crate) fn list(reader: Reader<'_>, reservation: &Reservation) -> Vec<Room> {

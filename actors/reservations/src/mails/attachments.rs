@@ -2,7 +2,7 @@
 
 use contracts::reservations::{Reservation, Status};
 use domain::Hotel;
-use group::{EffectContext, Failure};
+use group::EffectContext;
 use mail::Attachment;
 use serde_json::Value;
 
@@ -43,16 +43,9 @@ impl Mails {
             Occasion::Confirmed | Occasion::StayChanged { .. } | Occasion::Reinstated { .. }
         ) || renews
         {
-            let call = context.call(TIMEOUT).await;
-            let call = call.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
+            let call = context.call(TIMEOUT).await?;
             let rendered = documents::render_confirmation(&context.client, &call, data).await;
-            let bytes = rendered.map_err(|failure| match failure {
-                // A stored template does not fit the data. An operator has to correct it.
-                Failure::Refused(refusal) => {
-                    MailError::Permanent(format!("the template of the confirmation: {refusal}"))
-                }
-                failure => MailError::Transient(failure.to_string()),
-            })?;
+            let bytes = rendered.map_err(|failure| MailError::from_pdf("confirmation", failure))?;
             let name = documents::confirmation_name(reservation);
             attachments.push(Attachment { name, content_type: "application/pdf".into(), bytes });
         }

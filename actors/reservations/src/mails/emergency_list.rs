@@ -1,7 +1,7 @@
 //! The daily mail with the emergency list. The list is read when the mail is sent, so the outbox has no guest's data.
 
 use domain::HotelId;
-use group::{EffectContext, Failure};
+use group::EffectContext;
 use guest_texts::text;
 use mail::{Attachment, Message};
 use protocol::Timestamp;
@@ -20,7 +20,7 @@ impl Mails {
         id: HotelId,
         ordered_at: Timestamp,
     ) -> Result<(), MailError> {
-        let found = context.read(move |view| {
+        let due = context.read(move |view| {
             let hotel = view.get(&HOTELS, &id)?.hotel;
             if hotel.emergency_list_time.is_none() || view.now() >= ordered_at.plus_secs(WAIT_SECS_MAX) {
                 return None;
@@ -28,37 +28,19 @@ impl Mails {
             let list = emergency_list::read(view, &hotel, guest_texts::hotel_locale(&hotel));
             Some((hotel, list, crate::frame::clock::now_in(view, id)))
         });
-        let found = found.await.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
-        let Some((hotel, list, now)) = found else { return Ok(()) };
+        let Some((hotel, list, now)) = due.await? else { return Ok(()) };
         let to = hotel_address(&hotel)
             .ok_or_else(|| MailError::Permanent("the hotel has no valid mail address".to_owned()))?;
-        let call = context.call(TIMEOUT).await;
-        let call = call.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
-        let bytes = context.client.call(&call, list.document()).await.map_err(|failure| match failure {
-            Failure::Refused(refusal) => {
-                MailError::Permanent(format!("the template of the emergency list: {refusal}"))
-            }
-            failure => MailError::Transient(failure.to_string()),
-        })?;
+        let call = context.call(TIMEOUT).await?;
+        let rendered = context.client.call(&call, list.document()).await;
+        let bytes = rendered.map_err(|failure| MailError::from_pdf("emergency list", failure))?;
         let locale = guest_texts::hotel_locale(&hotel);
         let at = guest_texts::instant(locale, now.millis(), &hotel.time_zone);
         let subject = format!("{} · {} · {at}", text!(locale, "emergency-title"), hotel.name);
-        let is_test = self.links.sandbox || hotel.demo;
-        let message = Message {
-            to,
-            cc: Vec::new(),
-            from: self.from.clone(),
-            reply_to: None,
-            subject: if is_test { text!(locale, "test-subject", subject = subject) } else { subject },
-            text: format!("{}\n\n{}\n", text!(locale, "emergency-mail"), text!(locale, "emergency-privacy")),
-            html: String::new(),
-            attachments: vec![Attachment {
-                name: list.file_name,
-                content_type: "application/pdf".into(),
-                bytes,
-            }],
-            message_id: format!("emergency-list.{}.{id}@{}", ordered_at.millis(), self.links.host()),
-        };
-        self.deliver(&message).await
+        let text = format!("{}\n\n{}\n", text!(locale, "emergency-mail"), text!(locale, "emergency-privacy"));
+        let name = format!("emergency-list.{}.{id}", ordered_at.millis());
+        let attachments =
+            vec![Attachment { name: list.file_name, content_type: "application/pdf".into(), bytes }];
+        self.deliver(&Message { attachments, ..self.notice(&hotel, to, subject, text, &name) }).await
     }
 }

@@ -18,7 +18,7 @@ pub(super) fn lines<'a>(texts: impl IntoIterator<Item = &'a str>) -> Vec<&'a str
 }
 
 /// The hotel's custom text for a mail to the guest, as [`lines`].
-pub(super) fn of<'a>(occasion: Occasion, reservation: &Reservation, hotel: &'a Hotel) -> Vec<&'a str> {
+pub(super) fn own_text<'a>(occasion: Occasion, reservation: &Reservation, hotel: &'a Hotel) -> Vec<&'a str> {
     let is_expected = reservation.status() == Status::Confirmed;
     let (mail, adds_arrival) = match occasion {
         Occasion::Confirmed | Occasion::Reinstated { .. } => {

@@ -4,12 +4,11 @@ use contracts::reservations::{
     BookingLink, GuestMessage, InvoiceDocument, InvoiceForm, InvoiceSubject, Payer, Reservation,
 };
 use domain::{Hotel, InvoiceId};
-use group::{EffectContext, Failure, View};
-use guest_texts::text;
-use mail::{Address, Attachment, Message};
+use group::{EffectContext, View};
+use mail::{Attachment, Message};
 use serde_json::json;
 
-use super::{MailError, Mails, TIMEOUT, hotel_address, hotel_texts};
+use super::{MailError, Mails, TIMEOUT, hotel_address, hotel_texts, marked, recipient_address};
 use crate::guests::trees::GUESTS;
 use crate::invoices::addressee::email_of;
 use crate::invoices::document::{invoice_file_name, invoice_pdf, title};
@@ -73,9 +72,8 @@ impl Mails {
         id: InvoiceId,
         written: Option<&GuestMessage>,
     ) -> Result<Option<Message>, MailError> {
-        let found = context.read(move |view| InvoiceMail::read(view, id)).await;
-        let found = found.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
-        let Some(InvoiceMail { document, email, hotel, mut name, link }) = found else { return Ok(None) };
+        let mail = context.read(move |view| InvoiceMail::read(view, id)).await?;
+        let Some(InvoiceMail { document, email, hotel, mut name, link }) = mail else { return Ok(None) };
         let Some(email) = written.map_or(email, |own| own.to.clone()) else { return Ok(None) };
         // Staff can send to any address, so the guest's secret link is left out.
         let link = link.filter(|_| written.is_none());
@@ -83,32 +81,19 @@ impl Mails {
         if !own_text.is_empty() {
             name.clear();
         }
-        let to = Address::new(String::new(), email)
-            .map_err(|_| MailError::Permanent("the recipient's mail address is invalid".to_owned()))?;
-        let call = context.call(TIMEOUT).await;
-        let call = call.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
-        let bytes = invoice_pdf(
-            &context.client,
-            &call,
-            &document.status.invoice,
-            &document.issued,
-            &document.letterhead,
-        )
-        .await
-        .map_err(|failure| match failure {
-            Failure::Refused(refusal) => {
-                MailError::Permanent(format!("the template of the invoice: {refusal}"))
-            }
-            failure => MailError::Transient(failure.to_string()),
-        })?;
+        let to = recipient_address("", &email)?;
+        let call = context.call(TIMEOUT).await?;
         let invoice = &document.status.invoice;
-        let content = &document.status.invoice.content;
+        let rendered =
+            invoice_pdf(&context.client, &call, invoice, &document.issued, &document.letterhead).await;
+        let bytes = rendered.map_err(|failure| MailError::from_pdf("invoice", failure))?;
+        let content = &invoice.content;
         let locale = guest_texts::locale(&content.language);
         let heading = format!("{} {} · {}", title(content), content.number, hotel.name);
         let subject =
             written.map(|own| &own.subject).filter(|own| !own.is_empty()).unwrap_or(&heading).clone();
         let brand = guest_texts::brand(&context.client, &call, hotel.id).await;
-        let money = |amount: i64| json!({"amount": amount, "currency": content.currency.code()});
+        let money = |amount: i64| crate::documents::money(amount, content.currency);
         let due = Some(document.status.open).filter(|open| *open > 0 && content.cancels.is_none());
         let data = json!({
             "total": money(content.total), "due": due.map(money), "own_text": own_text,
@@ -117,23 +102,10 @@ impl Mails {
             "booking": {"guest_name": name, "url": link.map(|link| self.links.secret_link(link))},
             "cancels": content.cancels.as_ref().map(|one| json!({"number": one.number, "issued_on": one.issued_on.to_string()})),
         });
-        let (text, html) = {
-            let parts = self.templates.of_mail(locale, &data);
-            let render =
-                |name: &str| parts.render(name).map_err(|error| MailError::Permanent(error.to_string()));
-            (render("invoice.txt")?, render("invoice.html")?)
-        };
+        let (text, html) = self.render(locale, &data, "invoice.txt", Some("invoice.html"))?;
         let name = invoice_file_name(invoice) + ".pdf";
-        Ok(Some(Message {
-            to,
-            cc: Vec::new(),
-            from: self.from.clone(),
-            reply_to: hotel_address(&hotel),
-            subject: if content.is_test { text!(locale, "test-subject", subject = subject) } else { subject },
-            text,
-            html,
-            attachments: vec![Attachment { name, content_type: "application/pdf".into(), bytes }],
-            message_id: format!("invoice.{id}@{}", self.links.host()),
-        }))
+        let attachments = vec![Attachment { name, content_type: "application/pdf".into(), bytes }];
+        let plain = self.plain(to, marked(locale, subject, content.is_test), text, &format!("invoice.{id}"));
+        Ok(Some(Message { reply_to: hotel_address(&hotel), html, attachments, ..plain }))
     }
 }

@@ -2,22 +2,23 @@
 
 mod attachments;
 mod emergency_list;
-mod enquiries;
 mod hotel_texts;
 mod invoice;
+mod notices;
 mod occasions;
 mod staff_message;
-mod surge;
 mod templates;
 
 use std::time::Duration;
 
+use contracts::pdf;
 use contracts::reservations::Reservation;
 use domain::{Hotel, ReservationId};
-use group::EffectContext;
+use group::{EffectContext, Failure, Unavailable};
 use guest_texts::{Locale, MailTemplates, text};
 use mail::{Address, Mailer, Message, SendError};
-use serde_json::json;
+use serde::Serialize;
+use serde_json::{Value, json};
 
 pub use self::hotel_texts::preview_mail;
 pub(crate) use self::invoice::InvoiceMail;
@@ -36,6 +37,24 @@ pub(crate) enum MailError {
     Transient(String),
     /// An operator has to resolve the cause.
     Permanent(String),
+}
+
+impl MailError {
+    /// `pdf` refuses a `document` whose stored template does not fit the data. An operator has to correct it.
+    fn from_pdf(document: &str, failure: Failure<pdf::Refusal>) -> Self {
+        match failure {
+            Failure::Refused(refusal) => {
+                Self::Permanent(format!("the template of the {document}: {refusal}"))
+            }
+            failure => Self::Transient(failure.to_string()),
+        }
+    }
+}
+
+impl From<Unavailable> for MailError {
+    fn from(unavailable: Unavailable) -> Self {
+        Self::Transient(unavailable.to_string())
+    }
 }
 
 /// Sends the mails about reservations.
@@ -65,9 +84,7 @@ impl Mails {
         self.invites_to_review = invites;
         self
     }
-}
 
-impl Mails {
     pub(crate) async fn send(
         &self,
         context: &EffectContext,
@@ -92,6 +109,34 @@ impl Mails {
         })
     }
 
+    /// A mail with only a text. `name` is the part of its message id before the host.
+    fn plain(&self, to: Address, subject: String, text: String, name: &str) -> Message {
+        Message {
+            to,
+            cc: Vec::new(),
+            from: self.from.clone(),
+            reply_to: None,
+            subject,
+            text,
+            html: String::new(),
+            attachments: Vec::new(),
+            message_id: format!("{name}@{}", self.links.host()),
+        }
+    }
+
+    /// Renders the text of a mail, and its HTML. That is empty without a template.
+    fn render(
+        &self,
+        locale: Locale,
+        data: &Value,
+        text: &str,
+        html: Option<&str>,
+    ) -> Result<(String, String), MailError> {
+        let parts = self.templates.of_mail(locale, data);
+        let render = |name: &str| parts.render(name).map_err(|error| MailError::Permanent(error.to_string()));
+        Ok((render(text)?, html.map(render).transpose()?.unwrap_or_default()))
+    }
+
     /// The mail about an occasion; `None` if the recipient has no mail address, or if the mail is outdated.
     async fn message(
         &self,
@@ -106,7 +151,7 @@ impl Mails {
         else {
             return Ok(None);
         };
-        let own_text = hotel_texts::of(occasion, reservation, hotel);
+        let own_text = hotel_texts::own_text(occasion, reservation, hotel);
         let invites = match occasion {
             Occasion::ReviewInvited => self.invites_to_review && reservation.correspondence.review.is_none(),
             Occasion::RegistrationInvited => reservation.unregistered_stay().is_some(),
@@ -123,8 +168,7 @@ impl Mails {
         };
         // Staff can book for guests who have no mail address.
         let Some(email) = email else { return Ok(None) };
-        let address = Address::new(name.to_owned(), email.to_owned())
-            .map_err(|_| MailError::Permanent("the recipient's mail address is invalid".to_owned()))?;
+        let address = recipient_address(name, email)?;
         let link = match to {
             Recipient::Guest if occasion == Occasion::ReviewInvited => {
                 self.links.review_link(reservation.link())
@@ -138,51 +182,29 @@ impl Mails {
             Recipient::Hotel => self.links.staff_link(hotel.id, reservation.id),
         };
         let reader = match to {
-            Recipient::Guest => Reader {
-                locale: guest_texts::locale(&reservation.booker.details.language),
-                translations: Some(hotel),
-            },
+            Recipient::Guest => Reader::guest(reservation, hotel),
             Recipient::Hotel => Reader { locale: guest_texts::hotel_locale(hotel), translations: None },
         };
         let locale = reader.locale;
-        let mut data =
-            documents::data_for(reader, &self.links, reservation, hotel, &link, reservation.updated_at);
-        let is_unproven = to == Recipient::Guest && !reservation.may_mail_typed_texts();
-        data["is_anonymous"] = (is_unproven || occasions::is_anonymous(occasion)).into();
-        if to == Recipient::Guest {
-            let call = context.call(TIMEOUT).await;
-            let call = call.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
-            data["brand"] = guest_texts::brand(&context.client, &call, hotel.id).await;
-        }
-        if let (Occasion::StayChanged { .. }, Some(change)) = (occasion, &reservation.changes.latest) {
-            data["change"] = documents::change::data(reader, reservation, change);
-        }
-        if let (Occasion::EmailCode { .. }, Some(until)) = (occasion, reservation.hold_expires_at()) {
-            let until = guest_texts::instant(locale, until.millis(), &hotel.time_zone);
-            data["code"] = json!({"digits": occasions::code(reservation), "until": until});
-        }
-        if let (Occasion::PaymentRequested { .. }, Some(request)) = (occasion, reservation.payment_request())
-        {
-            data["request"] = json!({
-                "amount": request.amount, "currency": reservation.currency.code(), "reason": request.reason.as_str(),
-                "card": reservation.dues.card.as_ref().map_or("", |card| card.label.as_str()),
-                "transfer": guest_texts::transfer_rows(locale, reservation),
-            });
-        }
-        if let Occasion::Dispute { state, .. } = occasion {
-            data["dispute"] = dispute_data(locale, state, &hotel.time_zone);
-        }
-        if let Occasion::RefundAtBank { amount, .. } = occasion {
-            data["bank_refund"] = json!({"amount": amount.amount, "currency": amount.currency.code()});
-        }
+        let brand = match to {
+            Recipient::Guest => {
+                Some(guest_texts::brand(&context.client, &context.call(TIMEOUT).await?, hotel.id).await)
+            }
+            Recipient::Hotel => None,
+        };
         let subject = occasions::subject(locale, reservation, hotel, occasion, to, invites);
-        data["title"] = subject.as_str().into();
-        data["own_text"] = own_text.into();
-        data["invites"] = invites.into();
-        let parts = self.templates.of_mail(locale, &data);
-        let render = |name: &str| parts.render(name).map_err(|error| MailError::Permanent(error.to_string()));
-        let text = render(form.text)?;
-        let html = form.html.map(render).transpose()?.unwrap_or_default();
+        let is_unproven = to == Recipient::Guest && !reservation.may_mail_typed_texts();
+        let now = reservation.updated_at;
+        let data = json!(MailView {
+            booking: documents::data_for(reader, &self.links, reservation, hotel, &link, now),
+            occasion: occasions::data(occasion, reader, reservation, hotel),
+            title: &subject,
+            own_text,
+            invites,
+            is_anonymous: is_unproven || occasions::is_anonymous(occasion),
+            brand,
+        });
+        let (text, html) = self.render(locale, &data, form.text, form.html)?;
         let (attachments, reply_to) = match to {
             Recipient::Guest => {
                 (self.attachments(context, reservation, hotel, occasion, &data).await?, hotel_address(hotel))
@@ -190,27 +212,26 @@ impl Mails {
             // Replies go to the guest.
             Recipient::Hotel => (Vec::new(), guest_address(reservation)),
         };
-        Ok(Some(Message {
-            to: address,
-            cc: Vec::new(),
-            from: self.from.clone(),
-            reply_to,
-            subject: if self.links.is_test(hotel, reservation) {
-                text!(locale, "test-subject", subject = subject)
-            } else {
-                subject
-            },
-            text,
-            html,
-            attachments,
-            message_id: format!(
-                "{}.{}@{}",
-                occasions::message_name(form.kind, occasion, reservation),
-                reservation.id,
-                self.links.host()
-            ),
-        }))
+        let subject = marked(locale, subject, self.links.is_test(hotel, reservation));
+        let name =
+            format!("{}.{}", occasions::message_name(form.kind, occasion, reservation), reservation.id);
+        Ok(Some(Message { reply_to, html, attachments, ..self.plain(address, subject, text, &name) }))
     }
+}
+
+/// The data of a mail about an occasion, and of the confirmation that it has attached. Stored templates read these names.
+#[derive(Serialize)]
+struct MailView<'a> {
+    #[serde(flatten)]
+    booking: Value,
+    #[serde(flatten)]
+    occasion: Option<Value>,
+    title: &'a str,
+    own_text: Vec<&'a str>,
+    invites: bool,
+    is_anonymous: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    brand: Option<Value>,
 }
 
 /// The booking data that mails show.
@@ -222,21 +243,18 @@ struct Booking {
 impl Booking {
     /// `None` for a hold that retention has deleted.
     async fn read(context: &EffectContext, id: ReservationId) -> Result<Option<Self>, MailError> {
-        let found = context.read(move |view| {
+        let booking = context.read(move |view| {
             let reservation = view.get(&RESERVATIONS, &id)?;
             let hotel = view.get(&HOTELS, &reservation.hotel)?.hotel;
             Some(Self { reservation, hotel })
         });
-        found.await.map_err(|unavailable| MailError::Transient(unavailable.to_string()))
+        Ok(booking.await?)
     }
 }
 
-fn dispute_data(locale: Locale, state: contracts::payments::DisputeState, zone: &str) -> serde_json::Value {
-    let respond_by = state.respond_by.map(|at| guest_texts::instant(locale, at.millis(), zone));
-    json!({
-        "amount": state.amount.amount, "currency": state.amount.currency.code(), "status": state.status.into_str(),
-        "is_inquiry": state.is_inquiry, "respond_by": respond_by.unwrap_or_default(),
-    })
+/// The subject, with the mark of a test if it is one.
+fn marked(locale: Locale, subject: String, is_test: bool) -> String {
+    if is_test { text!(locale, "test-subject", subject = subject) } else { subject }
 }
 
 /// Removes the text that the guest entered. This happens before rendering, so that no template, header or
@@ -247,6 +265,11 @@ fn remove_typed_texts(reservation: &mut Reservation) {
         (None, None, None);
     reservation.booker.details.invoice = None;
     reservation.stays.iter_mut().for_each(|stay| stay.guest_name = None);
+}
+
+fn recipient_address(name: &str, email: &str) -> Result<Address, MailError> {
+    Address::new(name.to_owned(), email.to_owned())
+        .map_err(|_| MailError::Permanent("the recipient's mail address is invalid".to_owned()))
 }
 
 /// The guest's address, if the mail library accepts it.

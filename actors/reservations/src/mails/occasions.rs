@@ -1,12 +1,16 @@
-//! For each occasion: whether its mail is still sent, and its templates, subject and message id.
+//! For each occasion: whether its mail is still sent, and its templates, data, subject and message id.
 
 use contracts::payments::DisputeStatus;
 use contracts::reservations::{BookingNumber, Reservation, Status};
 use domain::{Hotel, StayMail};
 use guest_texts::{Locale, text};
 use language::DateStyle;
+use protocol::Timestamp;
+use serde_json::{Value, json};
 
 use super::hotel_texts;
+use crate::documents::rooms::Reader;
+use crate::documents::{change, money};
 use crate::{Occasion, Recipient};
 
 /// Whether the reservation has changed since the mail was queued, so that it would mislead.
@@ -105,6 +109,40 @@ pub(super) const fn form(occasion: Occasion, to: Recipient) -> Option<Form> {
     Some(Form { kind, text, html })
 }
 
+/// An object with the member that only the templates of this occasion use, if they have one.
+pub(super) fn data(
+    occasion: Occasion,
+    reader: Reader<'_>,
+    reservation: &Reservation,
+    hotel: &Hotel,
+) -> Option<Value> {
+    let instant = |at: Timestamp| guest_texts::instant(reader.locale, at.millis(), &hotel.time_zone);
+    Some(match occasion {
+        Occasion::StayChanged { .. } => {
+            json!({"change": change::data(reader, reservation, reservation.changes.latest.as_ref()?)})
+        }
+        Occasion::EmailCode { .. } => {
+            json!({"code": {"digits": code(reservation), "until": instant(reservation.hold_expires_at()?)}})
+        }
+        Occasion::PaymentRequested { .. } => {
+            let request = reservation.payment_request()?;
+            json!({"request": {
+                "amount": request.amount, "currency": reservation.currency.code(), "reason": request.reason.as_str(),
+                "card": reservation.dues.card.as_ref().map_or("", |card| card.label.as_str()),
+                "transfer": guest_texts::transfer_rows(reader.locale, reservation),
+            }})
+        }
+        Occasion::Dispute { state, .. } => json!({"dispute": {
+            "amount": state.amount.amount, "currency": state.amount.currency.code(), "status": state.status.into_str(),
+            "is_inquiry": state.is_inquiry, "respond_by": state.respond_by.map(instant).unwrap_or_default(),
+        }}),
+        Occasion::RefundAtBank { amount, .. } => {
+            json!({"bank_refund": money(amount.amount, amount.currency)})
+        }
+        _ => return None,
+    })
+}
+
 /// The part of the message id before the reservation's id. It is the same for each attempt to send one mail.
 pub(super) fn message_name(kind: &str, occasion: Occasion, reservation: &Reservation) -> String {
     match occasion {
@@ -195,6 +233,6 @@ pub(super) fn subject(
 }
 
 /// The six digits that confirm a hold; empty if there are none.
-pub(super) fn code(reservation: &Reservation) -> String {
+fn code(reservation: &Reservation) -> String {
     reservation.booker.email_check.code.map(|code| code.to_string()).unwrap_or_default()
 }

@@ -4,10 +4,10 @@ use contracts::reservations::{BookingNumber, GuestMessage};
 use domain::{InvoiceId, ReservationId};
 use group::EffectContext;
 use guest_texts::text;
-use mail::{Address, Message};
+use mail::Message;
 use serde_json::json;
 
-use super::{Booking, MailError, Mails, TIMEOUT, hotel_address, hotel_texts};
+use super::{Booking, MailError, Mails, TIMEOUT, hotel_address, hotel_texts, marked, recipient_address};
 
 impl Mails {
     pub(crate) async fn send_message(
@@ -33,6 +33,7 @@ impl Mails {
         self.deliver(&Message { message_id, ..message }).await
     }
 
+    /// A message without an invoice. The caller gives it its id.
     async fn letter(
         &self,
         context: &EffectContext,
@@ -40,10 +41,8 @@ impl Mails {
         written: &GuestMessage,
         to: &str,
     ) -> Result<Message, MailError> {
-        let to = Address::new(String::new(), to.to_owned())
-            .map_err(|_| MailError::Permanent("the recipient's mail address is invalid".to_owned()))?;
-        let call = context.call(TIMEOUT).await;
-        let call = call.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
+        let to = recipient_address("", to)?;
+        let call = context.call(TIMEOUT).await?;
         let brand = guest_texts::brand(&context.client, &call, hotel.id).await;
         let locale = guest_texts::locale(&reservation.booker.details.language);
         let subject = match written.subject.as_str() {
@@ -57,18 +56,8 @@ impl Mails {
             "booking": {"number": BookingNumber::from(reservation.id).to_string()},
             "own_text": hotel_texts::lines([written.text.as_str()]),
         });
-        let parts = self.templates.of_mail(locale, &data);
-        let render = |name: &str| parts.render(name).map_err(|error| MailError::Permanent(error.to_string()));
-        Ok(Message {
-            to,
-            cc: Vec::new(),
-            from: self.from.clone(),
-            reply_to: hotel_address(hotel),
-            subject: if is_test { text!(locale, "test-subject", subject = subject) } else { subject },
-            text: render("message.txt")?,
-            html: render("message.html")?,
-            attachments: Vec::new(),
-            message_id: String::new(),
-        })
+        let (text, html) = self.render(locale, &data, "message.txt", Some("message.html"))?;
+        let plain = self.plain(to, marked(locale, subject, is_test), text, "");
+        Ok(Message { reply_to: hotel_address(hotel), html, ..plain })
     }
 }

@@ -61,9 +61,7 @@ pub(crate) fn read(view: &View<'_>, hotel: &Hotel, locale: Locale) -> EmergencyL
         let row = |stay: &ListedStay| {
             let number = phone(view, &mut reader, hotel, stay);
             phones.extend(number.clone());
-            let mut row = stay_row(locale, stay, number.as_deref());
-            row["card_charge"] = card_charge(&mut reader, stay, hotel, now).into();
-            row
+            stay_row(locale, stay, number.as_deref(), card_charge(&mut reader, stay, hotel, now))
         };
         let stays: Vec<_> = stays.iter().map(row).collect();
         json!({"title": title, "stays": stays})
@@ -107,9 +105,9 @@ fn card_charge(
     Some(json!({"amount": amount, "currency": reservation.currency.code(), "date": date.to_string()}))
 }
 
-fn stay_row(locale: Locale, stay: &ListedStay, phone: Option<&str>) -> Value {
+fn stay_row(locale: Locale, stay: &ListedStay, phone: Option<&str>, card_charge: Option<Value>) -> Value {
     let booking = &stay.booking;
-    let money = |amount: i64| json!({"amount": amount, "currency": booking.currency.code()});
+    let money = |amount: i64| crate::documents::money(amount, booking.currency);
     // They differ if a company or a portal pays a part.
     let guest_pays = (booking.due != booking.balance.max(0)).then(|| money(booking.due));
     json!({
@@ -117,7 +115,7 @@ fn stay_row(locale: Locale, stay: &ListedStay, phone: Option<&str>) -> Value {
         "guest_name": guest_texts::guest_name(locale, &stay.occupant.guest_name), "phone": phone.unwrap_or_default(),
         "check_in": stay.check_in.to_string(), "check_out": stay.last_day.to_string(), "guests": stay.guests,
         "number": BookingNumber::from(stay.occupant.reservation).to_string(),
-        "balance": money(booking.balance), "guest_pays": guest_pays,
+        "balance": money(booking.balance), "guest_pays": guest_pays, "card_charge": card_charge,
     })
 }
 
