@@ -75,7 +75,7 @@ fn get_account(view: &View<'_>, caller: &Principal, request: &GetAccount) -> Res
     let mut ages = Ages::default();
     let mut open_items = open_items(view, hotel.id, request.company);
     for entry in &open_items {
-        ages.count(entry, today);
+        add_to_ages(&mut ages, entry, today);
     }
     open_items.truncate(STATEMENT_ROWS_MAX);
     let mut uninvoiced = Vec::new();
@@ -119,8 +119,8 @@ fn get_receivables(view: &View<'_>, request: &GetReceivables) -> Result<Receivab
         if let Some(entry) =
             view.get(&ACCOUNT_ENTRIES, &(company, number)).filter(|_| counts(test_bank, bank))
         {
-            total.count(&entry, today);
-            ages.entry(company).or_default().count(&entry, today);
+            add_to_ages(&mut total, &entry, today);
+            add_to_ages(ages.entry(company).or_default(), &entry, today);
         }
     }
     let with_company = |(id, ages): (CompanyId, Ages)| Some((view.get(&COMPANIES, &(hotel.id, id))?, ages));
@@ -139,4 +139,16 @@ pub(super) fn open_items(view: &View<'_>, hotel: HotelId, company: CompanyId) ->
 
 fn today(view: &View<'_>, hotel: &Hotel) -> Date {
     zone::today(&zone::named(&hotel.time_zone), clock::now_in(view, hotel.id))
+}
+
+/// Adds an entry's open amount, aged as of the local date `today`.
+fn add_to_ages(ages: &mut Ages, entry: &AccountEntry, today: Date) {
+    // An open refund is due at once.
+    match entry.due_on().or((entry.amount > 0).then_some(entry.date)) {
+        Some(due_on) => {
+            let age = [0, 30, 60, 90].into_iter().filter(|days| today.0 - due_on.0 > *days).count();
+            ages.open[age] += entry.open();
+        }
+        None => ages.credit -= entry.open(),
+    }
 }

@@ -6,7 +6,7 @@ use contracts::reservations::{Folio, FolioItem, FolioLine, Payer, Reduction, Res
 use domain::TaxAmount;
 
 use super::Posting;
-use super::remainders::{Rank, Remainders};
+use super::remainders::{Rank, Remainders, is_percentage_of_night};
 use super::share_line::splits;
 
 /// The [`Rank`] of nights, with the tourist taxes that are a percentage of their price.
@@ -16,7 +16,7 @@ pub(crate) const NIGHTS: u8 = 0;
 pub(crate) fn rank(line: &FolioLine) -> u8 {
     match line.item {
         FolioItem::RoomNight { .. } => NIGHTS,
-        _ if line.follows_night_price() || line.is_day_price() => NIGHTS,
+        _ if is_percentage_of_night(line) || line.is_day_price() => NIGHTS,
         FolioItem::Tax { at_hotel: false, .. } => 2,
         FolioItem::Incidental { .. } => 3,
         FolioItem::Tax { at_hotel: true, .. } => 4,

@@ -12,7 +12,7 @@ use super::Posting;
 impl Posting {
     /// Accepts a payment. It pays for the stay first, and then for the charges that are due at the hotel. Any excess is credit.
     pub fn payment(self, reservation: &mut Reservation, id: PaymentId, captured: i64, payer: Option<Payer>) {
-        let shares = reservation.shares_of_payment(captured, payer);
+        let shares = shares_of_payment(reservation, captured, payer);
         let (payer, own_share) = shares[0];
         let owed = reservation.totals_of(payer);
         let for_due_at_hotel = (own_share.min(owed.due) - owed.due_for_stay).max(0);
@@ -80,6 +80,31 @@ impl Posting {
         self.append_money(folio, FolioItem::Payment { payment: id }, amount, guest);
         self.append_money(folio, FolioItem::Payment { payment: id }, -amount, Payer::Booker);
     }
+}
+
+/// Divides a new payment among payers, with its own payer first.
+///
+/// A payment without a payer is the booker's. Once it has covered the booker's balance, it pays for the
+/// other guests in the order of their stays, and then their written-off debts. Any excess stays with the booker. For example, if the
+/// booker owes 100 and a guest owes 30, a payment of 150 is split into 120 and 30.
+fn shares_of_payment(reservation: &Reservation, amount: i64, payer: Option<Payer>) -> Vec<(Payer, i64)> {
+    if let Some(payer) = payer {
+        return vec![(payer, amount)];
+    }
+    let mut shares = Vec::new();
+    let mut left = amount;
+    for (payer, totals) in reservation.totals_by_payer() {
+        let share = left.min(totals.due);
+        shares.push((payer, share));
+        left -= share;
+    }
+    for (payer, share) in &mut shares {
+        let recovered = left.min(-reservation.folio.sum_of(*payer, FolioItem::is_write_off)).max(0);
+        *share += recovered;
+        left -= recovered;
+    }
+    shares[0].1 += left;
+    shares
 }
 
 /// The numbers of a payment's rounding write-offs: those that were posted, by staff or for cash, while it was their payer's latest.

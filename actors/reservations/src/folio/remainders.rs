@@ -58,7 +58,7 @@ impl<'a> Remainder<'a> {
     /// Takes up to `amount` off, with its share of each tax. A tax that only falls with the price of its night exempts nobody.
     pub fn cut(&mut self, amount: i64, is_named: bool) -> Option<Reduction> {
         let mut reduction = self.share_of(amount.min(self.amount));
-        if !is_named && self.line.follows_night_price() {
+        if !is_named && is_percentage_of_night(self.line) {
             reduction.persons = 0;
         }
         (reduction.amount < 0).then(|| self.apply(reduction, false))
@@ -172,6 +172,13 @@ impl<'a> Remainders<'a> {
         }
         reductions
     }
+}
+
+/// Whether a line is a tourist tax charged as a percentage of a night's price, which therefore falls with
+/// that price.
+pub(super) fn is_percentage_of_night(line: &FolioLine) -> bool {
+    matches!(line.item, FolioItem::Tax { at_hotel: false, .. })
+        && line.taxes.iter().any(|tax| tax.is_tourist_tax() && tax.rate.is_some())
 }
 
 /// `amount` times `part` / `whole`, rounded half up.

@@ -149,8 +149,9 @@ fn after_change(
     let id = record.id;
     let new = &after.booker.guest;
     record.aliases.retain(|alias| alias.reservation != Some(after.id));
-    let is_same_guest =
-        old == new || (old.has_email_of(new) && is_same_name(&old.name, &new.name)) || record.matches(new);
+    let is_same_guest = old == new
+        || (old.has_email_of(new) && is_same_name(&old.name, &new.name))
+        || is_record_of(&record, new);
     let other = || matching(turn, hotel, new, Some(id));
     if !record.is_edited && !has_other_reservation(turn, id, after.id) {
         // The record has nothing but the details of this reservation.
@@ -184,12 +185,19 @@ fn matching(turn: &Turn<'_>, hotel: HotelId, guest: &Guest, except: Option<Guest
             && (record.aliases.len() < ALIASES_MAX
                 || record.aliases.iter().any(|alias| alias.guest == *guest)
                 || record.details.guest().includes(guest))
-            && record.matches(guest)
+            && is_record_of(record, guest)
     };
     by_email.into_iter().chain(guest.phone.as_deref().map(search_terms::of_phone)).find_map(|term| {
         let found = with_term(turn, hotel, term).into_iter().filter(fits);
         found.min_by_key(|record| !is_same_name(&record.details.name, &guest.name))
     })
+}
+
+/// Whether `guest` has a name of it, and the email address or a phone number. An agency or a family books for several
+/// people with one address, so the address alone is not enough.
+fn is_record_of(record: &GuestRecord, guest: &Guest) -> bool {
+    record.contacts().any(|own| own.has_email_of(guest) && is_same_name(&own.name, &guest.name))
+        || (record.contacts().any(|own| own.has_phone_of(guest)) && record.has_name(&guest.name))
 }
 
 /// Links each room's named guest to a record. A name alone does not identify a returning guest, so each new

@@ -147,6 +147,14 @@ pub(crate) fn admits(turn: &mut Turn<'_>, hotel: HotelId, wording: Wording, emai
     email.is_none_or(|email| count(turn, hotel, wording, email).is_ok())
 }
 
+/// Whether emails to the guest may include text typed into the booking. A visitor can enter anybody's
+/// address, so this needs a verified address or a payment.
+pub(crate) fn may_mail_typed_texts(reservation: &Reservation) -> bool {
+    !reservation.booker.owner.is_guest()
+        || reservation.booker.email_check.is_confirmed
+        || reservation.was_paid()
+}
+
 /// The time of the latest mail to each recipient. `mails` has the oldest first.
 fn latest_mails<'a>(mails: impl Iterator<Item = &'a Mailed>) -> BTreeMap<u64, Timestamp> {
     let mut latest = BTreeMap::new();

@@ -21,7 +21,7 @@ pub(crate) fn email_of(
     let is_paid_to_portal = folio.collected() > 0
         || origin.portal.as_ref().is_some_and(|one| one.payment == ChannelPayment::VirtualCard)
         || (matches!(origin.source, Source::Channel { .. }) && folio.paid_before() > 0);
-    let is_unproven = form == InvoiceForm::Automatic && !reservation.may_mail_typed_texts();
+    let is_unproven = form == InvoiceForm::Automatic && !mail_limits::may_mail_typed_texts(reservation);
     if is_unproven || (is_paid_to_portal && form != InvoiceForm::Written) {
         return None;
     }

@@ -10,6 +10,7 @@ use serde_json::json;
 
 use super::{MailError, Mails, TIMEOUT, hotel_address, hotel_texts, marked, recipient_address};
 use crate::guests::trees::GUESTS;
+use crate::hotel::mail_limits::may_mail_typed_texts;
 use crate::invoices::addressee::email_of;
 use crate::invoices::document::{invoice_file_name, invoice_pdf, title};
 use crate::invoices::queries;
@@ -50,7 +51,7 @@ impl InvoiceMail {
                 && found.booker.details.invoice.is_none()
         };
         let name = match &reservation {
-            Some(found) if found.may_mail_typed_texts() => found.name_of_payer(payer).to_owned(),
+            Some(found) if may_mail_typed_texts(found) => found.name_of_payer(payer).to_owned(),
             Some(_) => String::new(),
             None => document.status.invoice.buyer().map(|buyer| buyer.name.clone()).unwrap_or_default(),
         };

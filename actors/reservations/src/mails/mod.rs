@@ -25,6 +25,7 @@ pub(crate) use self::invoice::InvoiceMail;
 use self::templates::TEMPLATES;
 use crate::documents::booking_links::BookingLinks;
 use crate::documents::rooms::Reader;
+use crate::hotel::mail_limits::may_mail_typed_texts;
 use crate::records::{HOTELS, RESERVATIONS};
 use crate::{Occasion, Recipient, documents};
 
@@ -93,7 +94,7 @@ impl Mails {
         to: Recipient,
     ) -> Result<(), MailError> {
         let Some(mut booking) = Booking::read(context, id).await? else { return Ok(()) };
-        if to == Recipient::Guest && !booking.reservation.may_mail_typed_texts() {
+        if to == Recipient::Guest && !may_mail_typed_texts(&booking.reservation) {
             remove_typed_texts(&mut booking.reservation);
         }
         let Some(message) = self.message(context, &booking, occasion, to).await? else {
@@ -193,7 +194,7 @@ impl Mails {
             Recipient::Hotel => None,
         };
         let subject = occasions::subject(locale, reservation, hotel, occasion, to, invites);
-        let is_unproven = to == Recipient::Guest && !reservation.may_mail_typed_texts();
+        let is_unproven = to == Recipient::Guest && !may_mail_typed_texts(reservation);
         let now = reservation.updated_at;
         let data = json!(MailView {
             booking: documents::data_for(reader, &self.links, reservation, hotel, &link, now),

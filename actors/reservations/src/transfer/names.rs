@@ -3,7 +3,9 @@
 
 use std::collections::BTreeMap;
 
-use contracts::reservations::{Figures, RecordOriginal, Room, TransferredBooks, TransferredRecord};
+use contracts::reservations::{
+    Breakdown, Figures, Measure, RecordOriginal, Room, TransferredBooks, TransferredRecord,
+};
 use domain::Hotel;
 
 /// The names of a hotel's room types, rate plans and rooms.
@@ -49,7 +51,15 @@ impl Names {
 
 fn each_id_in(figures: &mut Figures, visit: &mut dyn FnMut(&mut u128)) {
     for (mut measure, amount) in std::mem::take(&mut figures.0) {
-        if let Some(room_type) = measure.room_type_mut() {
+        if let Measure::RoomsAvailable { room_type }
+        | Measure::RoomsClosed { room_type }
+        | Measure::RoomRevenue { group: Breakdown::RoomType { room_type } }
+        | Measure::RoomsSold { group: Breakdown::RoomType { room_type } }
+        | Measure::RoomsWithoutPrice { group: Breakdown::RoomType { room_type } }
+        | Measure::Guests { group: Breakdown::RoomType { room_type } }
+        | Measure::Arrivals { group: Breakdown::RoomType { room_type } }
+        | Measure::Correction { group: Breakdown::RoomType { room_type }, .. } = &mut measure
+        {
             visit(&mut room_type.0);
         }
         figures.add(measure, amount);

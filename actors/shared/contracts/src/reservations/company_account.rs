@@ -324,18 +324,6 @@ pub struct Ages {
 }
 
 impl Ages {
-    /// Adds an entry's open amount, aged as of the local date `today`.
-    pub fn count(&mut self, entry: &AccountEntry, today: Date) {
-        // An open refund is due at once.
-        match entry.due_on().or((entry.amount > 0).then_some(entry.date)) {
-            Some(due_on) => {
-                let age = [0, 30, 60, 90].into_iter().filter(|days| today.0 - due_on.0 > *days).count();
-                self.open[age] += entry.open();
-            }
-            None => self.credit -= entry.open(),
-        }
-    }
-
     /// The company's debt; negative if it has paid more than it was invoiced.
     pub fn balance(&self) -> i64 {
         self.open.iter().sum::<i64>() - self.credit

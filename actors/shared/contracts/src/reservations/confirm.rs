@@ -122,12 +122,6 @@ impl Reservation {
         })
     }
 
-    /// Whether emails to the guest may include text typed into the booking. A visitor can enter anybody's
-    /// address, so this needs a verified address or a payment.
-    pub fn may_mail_typed_texts(&self) -> bool {
-        !self.booker.owner.is_guest() || self.booker.email_check.is_confirmed || self.was_paid()
-    }
-
     /// Whether a hold needs a saved card, unless it is paid in full.
     pub fn needs_card(&self) -> bool {
         let is_asked = self.terms.unpaid_limit == Some(UnpaidLimit::OfHotel)

@@ -31,13 +31,6 @@ impl FolioLine {
     pub fn is_reducing(&self) -> bool {
         !self.reduces.is_empty()
     }
-
-    /// Whether this is a tourist tax charged as a percentage of a night's price, which therefore falls with
-    /// that price.
-    pub fn follows_night_price(&self) -> bool {
-        matches!(self.item, FolioItem::Tax { at_hotel: false, .. })
-            && self.taxes.iter().any(|tax| tax.is_tourist_tax() && tax.rate.is_some())
-    }
 }
 
 impl Folio {

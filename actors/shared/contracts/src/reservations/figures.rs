@@ -127,23 +127,6 @@ impl Measure {
                 | Self::Correction { .. }
         )
     }
-
-    /// The room type that it is about.
-    pub fn room_type_mut(&mut self) -> Option<&mut RoomTypeId> {
-        match self {
-            Self::RoomsAvailable { room_type } | Self::RoomsClosed { room_type } => Some(room_type),
-            Self::RoomRevenue { group }
-            | Self::RoomsSold { group }
-            | Self::RoomsWithoutPrice { group }
-            | Self::Guests { group }
-            | Self::Arrivals { group }
-            | Self::Correction { group, .. } => match group {
-                Breakdown::RoomType { room_type } => Some(room_type),
-                Breakdown::Source { .. } | Breakdown::Country { .. } => None,
-            },
-            _ => None,
-        }
-    }
 }
 
 /// Sums by measure. Sums of 0 are not stored.

@@ -157,13 +157,6 @@ impl GuestRecord {
         std::iter::once(self.details.guest()).chain(self.aliases.iter().map(|alias| alias.guest.clone()))
     }
 
-    /// Whether `guest` has a name of it, and the email address or a phone number. An agency or a family books for several
-    /// people with one address, so the address alone is not enough.
-    pub fn matches(&self, guest: &Guest) -> bool {
-        self.contacts().any(|own| own.has_email_of(guest) && is_same_name(&own.name, &guest.name))
-            || (self.contacts().any(|own| own.has_phone_of(guest)) && self.has_name(&guest.name))
-    }
-
     pub fn has_name(&self, name: &str) -> bool {
         self.contacts().any(|own| is_same_name(&own.name, name))
     }

@@ -109,7 +109,7 @@ pub struct GetPayable {
     /// Whether staff take the money. Such a payment can have any positive amount, is never for a pending change, and the balance
     /// includes taxes paid at the hotel.
     pub at_hotel: bool,
-    /// The booker or guest whose lines the payment is limited to. `None`: see
-    /// [`Reservation::shares_of_payment`](super::Reservation::shares_of_payment).
+    /// The booker or guest whose lines the payment is limited to. `None`: the booker's, which goes on to pay for the other
+    /// guests once it has covered the booker's balance.
     pub payer: Option<Payer>,
 }

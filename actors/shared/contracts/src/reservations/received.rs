@@ -31,7 +31,7 @@ pub struct ReceivedPayment {
     pub value_date: Option<Date>,
     /// The invoice that it settles, if staff has named one.
     pub invoice: Option<InvoiceId>,
-    /// Its refunds have this payer, and so have its lines, except the [shares](Reservation::shares_of_payment) for other guests.
+    /// Its refunds have this payer, and so have its lines, except the shares for other guests.
     pub payer: Payer,
     /// How much less the saved card can be charged because of it. A void gives that back.
     pub of_mandate: i64,

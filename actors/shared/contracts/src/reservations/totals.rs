@@ -2,7 +2,7 @@
 //! [automatically](Reservation::automatic_at).
 //!
 //! Each payer has separate totals: one guest's money never pays for another's charges, unless the payment was
-//! [shared](Reservation::shares_of_payment) when it was received.
+//! shared when it was received.
 
 use std::collections::BTreeMap;
 
@@ -191,30 +191,5 @@ impl Reservation {
             sums.entry(payer).or_default().withheld = amount;
         }
         sums.into_iter().map(|(payer, own)| (payer, own.totals(status == Status::CheckedOut))).collect()
-    }
-
-    /// Divides a new payment among payers, with its own payer first.
-    ///
-    /// A payment without a payer is the booker's. Once it has covered the booker's balance, it pays for the
-    /// other guests in the order of their stays, and then their written-off debts. Any excess stays with the booker. For example, if the
-    /// booker owes 100 and a guest owes 30, a payment of 150 is split into 120 and 30.
-    pub fn shares_of_payment(&self, amount: i64, payer: Option<Payer>) -> Vec<(Payer, i64)> {
-        if let Some(payer) = payer {
-            return vec![(payer, amount)];
-        }
-        let mut shares = Vec::new();
-        let mut left = amount;
-        for (payer, totals) in self.totals_by_payer() {
-            let share = left.min(totals.due);
-            shares.push((payer, share));
-            left -= share;
-        }
-        for (payer, share) in &mut shares {
-            let recovered = left.min(-self.folio.sum_of(*payer, FolioItem::is_write_off)).max(0);
-            *share += recovered;
-            left -= recovered;
-        }
-        shares[0].1 += left;
-        shares
     }
 }
