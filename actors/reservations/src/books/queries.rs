@@ -8,15 +8,13 @@ use contracts::reservations::{
     JOURNAL_PAGE_MAX, JournalEntry, JournalPage, JournalPosting, LEDGER_PAGE_MAX, LedgerAccount,
     ListClosedDays, Measure, Refusal,
 };
-use contracts::scope;
 use domain::{Date, Hotel, HotelId, ReservationId};
 use group::View;
-use protocol::Principal;
 
 use super::Books;
 use super::close::{add_to_balances, first_of_month};
 use super::state::{BALANCES, BOOKS, CLOSED_DAYS, JOURNAL};
-use crate::frame::{access, clock, zone};
+use crate::frame::{clock, zone};
 use crate::inventory::calendar::check_bounds;
 use crate::records::{BANK, COMPANIES, HOTELS};
 
@@ -43,8 +41,7 @@ impl Books {
     }
 }
 
-fn books(view: &View<'_>, caller: &Principal, id: HotelId) -> Result<Books, Refusal> {
-    access::require(caller, id, scope::BOOKS_READ)?;
+fn books(view: &View<'_>, id: HotelId) -> Result<Books, Refusal> {
     match view.get(&BOOKS, &id) {
         Some(books) => Ok(books),
         None => Ok(Books::in_view(view, &view.get(&HOTELS, &id).ok_or(Refusal::NoSuchHotel)?.hotel)),
@@ -52,8 +49,8 @@ fn books(view: &View<'_>, caller: &Principal, id: HotelId) -> Result<Books, Refu
 }
 
 #[group::handler]
-fn get_journal(view: &View<'_>, caller: &Principal, request: &GetJournal) -> Result<JournalPage, Refusal> {
-    let books = books(view, caller, request.hotel)?;
+fn get_journal(view: &View<'_>, request: &GetJournal) -> Result<JournalPage, Refusal> {
+    let books = books(view, request.hotel)?;
     let last = request.days.to.min(if request.with_open_day {
         books.open_day
     } else {
@@ -83,12 +80,8 @@ fn get_journal(view: &View<'_>, caller: &Principal, request: &GetJournal) -> Res
 }
 
 #[group::handler]
-fn list_closed_days(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListClosedDays,
-) -> Result<ClosedDays, Refusal> {
-    let books = books(view, caller, request.hotel)?;
+fn list_closed_days(view: &View<'_>, request: &ListClosedDays) -> Result<ClosedDays, Refusal> {
+    let books = books(view, request.hotel)?;
     check_bounds(request.days)?;
     let items =
         request.days.each().filter_map(|date| Some(view.get(&CLOSED_DAYS, &books.day_key(date))?.seal));
@@ -96,12 +89,8 @@ fn list_closed_days(
 }
 
 #[group::handler]
-fn get_day_chain(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetDayChain,
-) -> Result<DayChainPage, Refusal> {
-    let books = books(view, caller, request.hotel)?;
+fn get_day_chain(view: &View<'_>, request: &GetDayChain) -> Result<DayChainPage, Refusal> {
+    let books = books(view, request.hotel)?;
     let mut page = DayChainPage::default();
     let mut after = request.after;
     let mut bytes = 0;
@@ -128,8 +117,8 @@ fn get_day_chain(
 }
 
 #[group::handler]
-fn get_balances(view: &View<'_>, caller: &Principal, request: &GetBalances) -> Result<Balances, Refusal> {
-    let books = books(view, caller, request.hotel)?;
+fn get_balances(view: &View<'_>, request: &GetBalances) -> Result<Balances, Refusal> {
+    let books = books(view, request.hotel)?;
     let limit = (request.limit as usize).clamp(1, LEDGER_PAGE_MAX);
     let mut accounts = Vec::new();
     let mut ledger = Vec::<(ReservationId, Vec<_>)>::new();

@@ -136,7 +136,7 @@ fn allocate(turn: &mut Turn<'_>, request: &AllocateCompanyPayment) -> Result<Acc
 }
 
 pub(crate) fn reverse(turn: &mut Turn<'_>, request: &ReverseCompanyPayment) -> Result<AccountEntry, Refusal> {
-    let (hotel, ledger) = open_with(turn, request.hotel, request.company, scope::REFUNDS_WRITE)?;
+    let (hotel, ledger) = open(turn, request.hotel, request.company)?;
     let entry = ledger.entry(turn, request.entry)?;
     if entry.document().is_some() || entry.cancels.is_some() {
         return Err(CompanyRefusal::NotAPayment.into());
@@ -155,19 +155,8 @@ pub(crate) fn reverse(turn: &mut Turn<'_>, request: &ReverseCompanyPayment) -> R
     Ok(ledger.cancel(turn, entry, item, Some(reason)))
 }
 
-/// The hotel and the company's account, for a caller with billing rights.
+/// The hotel and the company's account.
 pub(crate) fn open(turn: &Turn<'_>, hotel: HotelId, company: CompanyId) -> Result<(Hotel, Ledger), Refusal> {
-    open_with(turn, hotel, company, scope::BILLING_WRITE)
-}
-
-/// The same for a caller with this scope.
-pub(super) fn open_with(
-    turn: &Turn<'_>,
-    hotel: HotelId,
-    company: CompanyId,
-    scope: &str,
-) -> Result<(Hotel, Ledger), Refusal> {
-    access::require(turn.caller(), hotel, scope)?;
     super::find(turn, hotel, company)?;
     let hotel = turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     let ledger = Ledger::of(turn, &hotel, company);

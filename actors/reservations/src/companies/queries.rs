@@ -42,14 +42,8 @@ fn list(view: &View<'_>, caller: &Principal, request: &ListCompanies) -> Result<
     Ok(companies)
 }
 
-/// An account's hotel, if the caller may read the account.
-pub(super) fn hotel_of(
-    view: &View<'_>,
-    caller: &Principal,
-    id: HotelId,
-    company: CompanyId,
-) -> Result<Hotel, Refusal> {
-    access::require(caller, id, scope::INVOICES_READ)?;
+/// The hotel of a company that exists.
+pub(super) fn hotel_of(view: &View<'_>, id: HotelId, company: CompanyId) -> Result<Hotel, Refusal> {
     if !view.has(&COMPANIES, &(id, company)) {
         return Err(CompanyRefusal::NotFound.into());
     }
@@ -57,19 +51,15 @@ pub(super) fn hotel_of(
 }
 
 #[group::handler]
-fn get_entry(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetAccountEntry,
-) -> Result<AccountEntry, Refusal> {
-    hotel_of(view, caller, request.hotel, request.company)?;
+fn get_entry(view: &View<'_>, request: &GetAccountEntry) -> Result<AccountEntry, Refusal> {
+    hotel_of(view, request.hotel, request.company)?;
     let found = view.get(&ACCOUNT_ENTRIES, &(request.company, request.entry));
     found.ok_or(Refusal::Company(CompanyRefusal::NoSuchEntry))
 }
 
 #[group::handler]
-fn get_account(view: &View<'_>, caller: &Principal, request: &GetAccount) -> Result<Account, Refusal> {
-    let hotel = hotel_of(view, caller, request.hotel, request.company)?;
+fn get_account(view: &View<'_>, request: &GetAccount) -> Result<Account, Refusal> {
+    let hotel = hotel_of(view, request.hotel, request.company)?;
     let today = today(view, &hotel);
     let bank = view.get(&BANK, &0);
     let mut ages = Ages::default();

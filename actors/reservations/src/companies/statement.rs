@@ -7,7 +7,6 @@ use contracts::reservations::{
 use domain::pricing::round;
 use domain::{Percent, ReservationId, StayDates};
 use group::View;
-use protocol::Principal;
 
 use super::counts;
 use super::queries::{hotel_of, open_items};
@@ -21,9 +20,9 @@ const TOO_LONG: Refusal =
 
 /// Works backwards from the current balance, so that entries before the period need not be read.
 #[group::handler]
-fn get_statement(view: &View<'_>, caller: &Principal, request: &GetStatement) -> Result<Statement, Refusal> {
+fn get_statement(view: &View<'_>, request: &GetStatement) -> Result<Statement, Refusal> {
     let GetStatement { hotel, company, period } = *request;
-    let hotel = hotel_of(view, caller, hotel, company)?;
+    let hotel = hotel_of(view, hotel, company)?;
     check_bounds(period)?;
     let prefix = (company,);
     let bank = view.get(&BANK, &0);
@@ -46,13 +45,9 @@ fn get_statement(view: &View<'_>, caller: &Principal, request: &GetStatement) ->
 }
 
 #[group::handler]
-fn get_commission(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &GetCommission,
-) -> Result<Commission, Refusal> {
+fn get_commission(view: &View<'_>, request: &GetCommission) -> Result<Commission, Refusal> {
     let GetCommission { hotel, company, period } = *request;
-    let hotel = hotel_of(view, caller, hotel, company)?;
+    let hotel = hotel_of(view, hotel, company)?;
     check_bounds(period)?;
     let over = Nights { to: period.to.min(business_date(view, &hotel).plus_days(-1)), ..period };
     let prefix = (company,);

@@ -5,19 +5,18 @@ use contracts::reservations::{
     ALLOCATIONS_MAX, AccountEntry, AccountItem, CompanyRefusal, InvalidField, Refusal, WriteOffCompanyItem,
     WriteOffKind,
 };
-use contracts::scope;
 use domain::pricing::allocate;
 use domain::{CompanyId, Percent};
 
 use super::ledger::Ledger;
-use super::payments::{checked_reason, open_with};
+use super::payments::{checked_reason, open};
 use crate::Turn;
 use crate::companies::trees::BAD_DEBTS;
 use crate::records::INVOICES;
 
 #[group::handler]
 fn write_off(turn: &mut Turn<'_>, request: &WriteOffCompanyItem) -> Result<AccountEntry, Refusal> {
-    let (hotel, ledger) = open_with(turn, request.hotel, request.company, scope::REFUNDS_WRITE)?;
+    let (hotel, ledger) = open(turn, request.hotel, request.company)?;
     let item = ledger.entry(turn, request.entry)?;
     let reason = request.reason.as_deref().map(checked_reason).transpose()?;
     if request.amount.currency != hotel.currency {

@@ -4,7 +4,6 @@ use contracts::reservations::{
     AddGuestNote, ContactDetails, CreateGuest, GuestNote, GuestRecord, InvalidField, NOTE_CHARS_MAX,
     NOTES_MAX, Refusal, RemoveGuestNote, UpdateGuest,
 };
-use contracts::scope;
 use contracts::users::NAME_CHARS_MAX;
 use domain::text::is_blank;
 use domain::{GuestId, HotelId};
@@ -15,9 +14,8 @@ use crate::records::HOTELS;
 use crate::{Turn, events};
 
 #[group::handler]
-pub(crate) fn create(turn: &mut Turn<'_>, request: CreateGuest) -> Result<GuestRecord, Refusal> {
+fn create(turn: &mut Turn<'_>, request: CreateGuest) -> Result<GuestRecord, Refusal> {
     let CreateGuest { hotel, details } = request;
-    access::require(turn.caller(), hotel, scope::DESK_WRITE)?;
     if !turn.has(&HOTELS, &hotel) {
         return Err(Refusal::NoSuchHotel);
     }
@@ -57,14 +55,13 @@ fn remove_note(turn: &mut Turn<'_>, request: &RemoveGuestNote) -> Result<GuestRe
     Ok(save(turn, record))
 }
 
-/// The record, if the caller may change it and it has the expected version.
+/// The record, if it has the expected version.
 pub(crate) fn find_expected(
     turn: &Turn<'_>,
     hotel: HotelId,
     guest: GuestId,
     expect: Option<u32>,
 ) -> Result<GuestRecord, Refusal> {
-    access::require(turn.caller(), hotel, scope::DESK_WRITE)?;
     let record = find(turn, hotel, guest).ok_or(Refusal::NoSuchGuest)?;
     access::require_version(record.version, expect).map(|()| record)
 }

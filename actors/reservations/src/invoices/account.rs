@@ -6,6 +6,7 @@ use contracts::reservations::{
     INVOICED_BOOKINGS_MAX, Invoice, InvoiceCompany, InvoiceContent, InvoiceLine, InvoiceStatus,
     InvoiceSubject, InvoicedBooking, InvoicedGuests, Recipient, RecordCompanyPayment, Refusal, Reservation,
 };
+use contracts::scope;
 use domain::text::is_blank;
 use domain::{CompanyId, DocumentNumber, InvoiceId, ReservationId};
 use protocol::codec;
@@ -15,7 +16,7 @@ use super::{addressee, chain, lines, paid_part};
 use crate::booking::{find, save};
 use crate::companies::ledger::{Ledger, entry_of};
 use crate::companies::payments;
-use crate::frame::access::{require_staff, require_version};
+use crate::frame::access::{require, require_staff, require_version};
 use crate::invoices::trees::LETTERHEADS;
 use crate::records::INVOICES;
 use crate::records::indexes::UNINVOICED;
@@ -176,6 +177,7 @@ pub(super) fn issue_credit_note(
     expect: Option<u64>,
 ) -> Result<InvoiceStatus, Refusal> {
     require_staff(turn.caller(), invoice.content.hotel).map_err(|_| Refusal::NoSuchInvoice)?;
+    require(turn.caller(), invoice.content.hotel, scope::BILLING_WRITE)?;
     let (hotel, ledger) = payments::open(turn, invoice.content.hotel, company)?;
     let entry = entry_of(turn, invoice.content.id);
     let InvoiceStatus { invoice, credit_note, .. } = {

@@ -3,23 +3,18 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::reservations::{ListDoorAccess, Refusal, StayProgress, StayStatus};
-use contracts::{scope, staff_may};
 use domain::{Date, StayDates};
 use group::View;
-use protocol::Principal;
 
 use crate::chart::segments;
 use crate::events::doors::LocalTime;
-use crate::frame::{access, clock, zone};
+use crate::frame::{clock, zone};
 use crate::hotel::queries::hotel;
 use crate::records::{RESERVATIONS, ROOMS};
 use crate::rooms::stay_index::{ANY_DATE, with_status};
 
 #[group::handler]
-fn list(view: &View<'_>, caller: &Principal, request: &ListDoorAccess) -> Result<Vec<StayProgress>, Refusal> {
-    if !staff_may(caller, request.hotel, scope::RESERVATIONS_READ) {
-        access::require(caller, request.hotel, scope::STAYS_READ)?;
-    }
+fn list(view: &View<'_>, request: &ListDoorAccess) -> Result<Vec<StayProgress>, Refusal> {
     let hotel = hotel(view, request.hotel)?.hotel;
     let now = clock::now_in(view, hotel.id);
     let local = LocalTime { times: hotel.times, zone: zone::named(&hotel.time_zone), now };

@@ -6,7 +6,6 @@ pub(crate) mod queries;
 use contracts::reservations::{
     AdvanceTestClock, CreateTestClock, DeleteTestClock, InvalidField, Refusal, TEST_CLOCK_DAYS_MAX, TestClock,
 };
-use contracts::scope;
 use domain::HotelId;
 use protocol::Timestamp;
 
@@ -15,8 +14,8 @@ use crate::booking::expire::expire;
 use crate::booking::register;
 use crate::booking::stay::arrival::send_refund;
 use crate::booking::stay::invite_to_review;
+use crate::frame::clock;
 use crate::frame::clock::plus_millis;
-use crate::frame::{access, clock};
 use crate::inventory::ari_watch;
 use crate::records::timer::Timer;
 use crate::records::{HOTEL_TIMERS, HOTELS, TEST_CLOCKS, TestClockRow};
@@ -50,7 +49,7 @@ fn create(turn: &mut Turn<'_>, request: CreateTestClock) -> Result<TestClock, Re
 #[group::handler]
 fn advance(turn: &mut Turn<'_>, request: AdvanceTestClock) -> Result<TestClock, Refusal> {
     let AdvanceTestClock { hotel, to } = request;
-    check_exists(turn, hotel)?;
+    turn.has(&TEST_CLOCKS, &hotel).ok_or(Refusal::NoSuchTestClock)?;
     check_time(turn, hotel, to)?;
     // No writes above this line, no refusals below it.
     run(turn, hotel, Some(to));
@@ -62,7 +61,7 @@ fn advance(turn: &mut Turn<'_>, request: AdvanceTestClock) -> Result<TestClock, 
 #[group::handler]
 fn delete(turn: &mut Turn<'_>, request: &DeleteTestClock) -> Result<bool, Refusal> {
     let hotel = request.hotel;
-    check_exists(turn, hotel)?;
+    turn.has(&TEST_CLOCKS, &hotel).ok_or(Refusal::NoSuchTestClock)?;
     // No writes above this line, no refusals below it.
     run(turn, hotel, None);
     let is_done = turn.scan(&HOTEL_TIMERS, &(hotel,), 1).is_empty();
@@ -113,11 +112,6 @@ pub(crate) fn wake(turn: &mut Turn<'_>, hotel: HotelId) {
     if run(turn, hotel, Some(clock::now(turn, hotel))) > 0 {
         arm(turn, hotel);
     }
-}
-
-fn check_exists(turn: &Turn<'_>, hotel: HotelId) -> Result<(), Refusal> {
-    access::require(turn.caller(), hotel, scope::HOTEL_WRITE)?;
-    if turn.has(&TEST_CLOCKS, &hotel) { Ok(()) } else { Err(Refusal::NoSuchTestClock) }
 }
 
 fn check_time(turn: &Turn<'_>, hotel: HotelId, to: Timestamp) -> Result<(), Refusal> {

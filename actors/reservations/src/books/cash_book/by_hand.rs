@@ -4,20 +4,18 @@ use contracts::reservations::{
     CASH_AMOUNT_MAX, CASH_REASON_CHARS_MAX, CashEntry, CashKind, CashRefusal, LedgerAccount, Measure,
     RecordCash, Refusal, ReverseCashEntry,
 };
-use contracts::scope;
 use domain::text::is_line;
-use domain::{Hotel, HotelId, Liability, Money};
+use domain::{HotelId, Liability, Money};
 
 use super::{CASH_ENTRIES, Drawer, post, transferred};
 use crate::Turn;
 use crate::books::{Books, Entering};
-use crate::frame::access;
 use crate::records::HOTELS;
 
 #[group::handler]
 fn record(turn: &mut Turn<'_>, request: RecordCash) -> Result<CashEntry, Refusal> {
     let RecordCash { hotel, kind, amount, reason, allows_overdraft } = request;
-    let hotel = open(turn, hotel)?;
+    let hotel = turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     if !CashKind::BY_HAND.contains(&kind) {
         return Err(CashRefusal::NotByHand.into());
     }
@@ -52,7 +50,7 @@ fn record(turn: &mut Turn<'_>, request: RecordCash) -> Result<CashEntry, Refusal
 
 #[group::handler]
 fn reverse(turn: &mut Turn<'_>, request: &ReverseCashEntry) -> Result<CashEntry, Refusal> {
-    let hotel = open(turn, request.hotel)?;
+    let hotel = turn.get(&HOTELS, &request.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     let mut books = Books::current(turn, hotel.id);
     let found = turn.get(&CASH_ENTRIES, &books.cash_key(request.entry)).ok_or(CashRefusal::NoSuchEntry)?;
     // A retry, because the first reply was lost.
@@ -81,11 +79,6 @@ pub(crate) fn require_cash(turn: &mut Turn<'_>, hotel: HotelId, amount: i64) -> 
 
 pub(super) fn is_reason(text: &str) -> bool {
     is_line(text, CASH_REASON_CHARS_MAX)
-}
-
-fn open(turn: &Turn<'_>, hotel: HotelId) -> Result<Hotel, Refusal> {
-    access::require(turn.caller(), hotel, scope::BILLING_WRITE)?;
-    Ok(turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel)
 }
 
 /// Posts an entry in the caller's name, if the drawer has the cash.

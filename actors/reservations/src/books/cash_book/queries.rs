@@ -6,22 +6,17 @@ use contracts::reservations::{
     CASH_PAGE_MAX, CashDay, CashEntry, CashKind, CashOfPerson, Figures, GetCashDay, Measure, Nights,
     PaymentFigures, Refusal,
 };
-use contracts::{scope, staff_may};
 use group::View;
-use protocol::Principal;
 
 use super::{CASH_ENTRIES, DRAWERS};
 use crate::books::state::CASH_DAYS;
 use crate::books::{Books, days};
-use crate::frame::{access, clock, zone};
+use crate::frame::{clock, zone};
 use crate::inventory::calendar::check_bounds;
 use crate::records::HOTELS;
 
 #[group::handler]
-fn get_day(view: &View<'_>, caller: &Principal, request: &GetCashDay) -> Result<CashDay, Refusal> {
-    if !staff_may(caller, request.hotel, scope::BOOKS_READ) {
-        access::require(caller, request.hotel, scope::BILLING_WRITE)?;
-    }
+fn get_day(view: &View<'_>, request: &GetCashDay) -> Result<CashDay, Refusal> {
     let hotel = view.get(&HOTELS, &request.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     let books = Books::in_view(view, &hotel);
     let prefix = (books.hotel, books.series);

@@ -6,22 +6,21 @@ use contracts::reservations::{
     CASH_AMOUNT_MAX, DESCRIPTION_CHARS_MAX, InvalidField, NewSaleLine, REASON_CHARS_MAX, RecordSale, Refusal,
     ReverseSale, SALE_LINES_MAX, SALE_QUANTITY_MAX, Sale, SaleLine, SaleRefusal, SaleReversal, Subject,
 };
-use contracts::scope;
 use domain::text::is_line;
-use domain::{Article, BookedExtra, Date, Extra, ExtraId, ExtraTax, Hotel, HotelId, Money};
+use domain::{Article, BookedExtra, Date, Extra, ExtraId, ExtraTax, Hotel, Money};
 use protocol::Timestamp;
 
 use super::figures;
 use crate::books::state::SALES;
 use crate::books::{Books, Dated, Entering};
-use crate::frame::{access, clock, money_log, zone};
+use crate::frame::{clock, money_log, zone};
 use crate::records::HOTELS;
 use crate::{Turn, events};
 
 #[group::handler]
 fn record(turn: &mut Turn<'_>, request: RecordSale) -> Result<Sale, Refusal> {
     let RecordSale { hotel, lines, method } = request;
-    let hotel = open(turn, hotel, scope::BILLING_WRITE)?;
+    let hotel = turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     NotPayable::check_method(&hotel, method).map_err(Refusal::NotPayable)?;
     if !(1..=SALE_LINES_MAX).contains(&lines.len()) {
         return Err(SaleRefusal::LineCount.into());
@@ -54,7 +53,7 @@ fn record(turn: &mut Turn<'_>, request: RecordSale) -> Result<Sale, Refusal> {
 
 #[group::handler]
 fn reverse(turn: &mut Turn<'_>, request: &ReverseSale) -> Result<Sale, Refusal> {
-    let hotel = open(turn, request.hotel, scope::REFUNDS_WRITE)?;
+    let hotel = turn.get(&HOTELS, &request.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     let mut books = Books::current(turn, hotel.id);
     let mut sale = turn.get(&SALES, &books.sale_key(request.number)).ok_or(SaleRefusal::NoSuchSale)?;
     // A retry, because the first reply was lost.
@@ -85,11 +84,6 @@ fn reverse(turn: &mut Turn<'_>, request: &ReverseSale) -> Result<Sale, Refusal> 
         Money::new(sale.paid(), sale.currency),
     );
     Ok(sale)
-}
-
-fn open(turn: &Turn<'_>, hotel: HotelId, scope: &str) -> Result<Hotel, Refusal> {
-    access::require(turn.caller(), hotel, scope)?;
-    Ok(turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel)
 }
 
 /// The time at the hotel, and its business date. On the day of an import, the open day is still that of the export.

@@ -5,7 +5,7 @@
 
 use domain::pricing::round;
 use domain::{CompanyId, Date, HotelId, Percent, ReservationId};
-use protocol::{Request, Route};
+use protocol::Request;
 use serde::{Deserialize, Serialize};
 
 use super::{AccountEntry, Reservation, RevenueKind, Status};
@@ -87,7 +87,7 @@ impl Reservation {
 /// Posts the open items of some bookings to an account as one entry, and returns that. It is settled with the account's other open
 /// items as far as they have the opposite sign, and then with `payout`. A rest stays open until it is paid or written off.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = AccountEntry, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BILLING_WRITE))]
+#[request(reply = AccountEntry, at = self.hotel, access = crate::any_of!(BILLING_WRITE))]
 pub struct SettleBookings {
     pub hotel: HotelId,
     pub company: CompanyId,

@@ -1,7 +1,7 @@
 //! The cash book: every movement of cash in a hotel's drawer. Amounts are in minor units.
 
 use domain::{Currency, Date, HotelId};
-use protocol::{Request, Route, Timestamp};
+use protocol::{Request, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{Origin, PaymentFigures};
@@ -112,7 +112,7 @@ impl From<CashRefusal> for super::Refusal {
 
 /// Adds an entry to the current business day.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = CashEntry, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BILLING_WRITE))]
+#[request(reply = CashEntry, at = self.hotel, access = crate::any_of!(BILLING_WRITE))]
 pub struct RecordCash {
     pub hotel: HotelId,
     /// One of [`CashKind::BY_HAND`].
@@ -128,7 +128,7 @@ pub struct RecordCash {
 /// Reverses a manual entry. The reversal is posted on the current business day. Repeating it returns the same
 /// reversal.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = CashEntry, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BILLING_WRITE))]
+#[request(reply = CashEntry, at = self.hotel, access = crate::any_of!(BILLING_WRITE))]
 pub struct ReverseCashEntry {
     pub hotel: HotelId,
     pub entry: u32,
@@ -136,10 +136,7 @@ pub struct ReverseCashEntry {
 
 /// Reads the sums of a business day, and one page of its entries.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = CashDay,
-    route = Route::Slot(self.hotel.slot()),
-    access = crate::any_of!(BILLING_WRITE, BOOKS_READ), heavy)]
+#[request(reply = CashDay, at = self.hotel, access = crate::any_of!(BILLING_WRITE, BOOKS_READ), heavy)]
 pub struct GetCashDay {
     pub hotel: HotelId,
     /// `None` means the day of the entry `after`, or else the current business day.

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use domain::{CompanyId, Currency, Date, HotelId, Percent, ReservationId};
-use protocol::{Personal, Request, Route, Timestamp};
+use protocol::{Personal, Request, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{BookingItem, FolioLine, InvoiceReference, InvoiceStatus, Nights, WriteOffKind};
@@ -202,12 +202,7 @@ impl super::Reservation {
 /// are more than [`INVOICED_BOOKINGS_MAX`] reservations, it covers the earliest: see
 /// [`InvoiceContent::has_more`](super::InvoiceContent::has_more).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = InvoiceStatus,
-    route = Route::Slot(self.hotel.slot()),
-    access = crate::any_of!(BILLING_WRITE),
-    preview,
-)]
+#[request(reply = InvoiceStatus, at = self.hotel, access = crate::any_of!(BILLING_WRITE), preview)]
 pub struct InvoiceCompany {
     pub hotel: HotelId,
     pub company: CompanyId,
@@ -224,7 +219,7 @@ pub struct InvoiceCompany {
 ///
 /// A negative amount records a refund of credit, which also needs `refunds:write` and a recent sign-in.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = AccountEntry, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BILLING_WRITE))]
+#[request(reply = AccountEntry, at = self.hotel, access = crate::any_of!(BILLING_WRITE))]
 pub struct RecordCompanyPayment {
     pub hotel: HotelId,
     pub company: CompanyId,
@@ -245,7 +240,7 @@ pub struct RecordCompanyPayment {
 /// Reverses a payment, a refund, a write-off or a settlement that was recorded by mistake, and reopens the items that it settled.
 /// No money moves. Repeating it returns the same reversal. For a payment or a refund it needs a recent sign-in.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = AccountEntry, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(REFUNDS_WRITE))]
+#[request(reply = AccountEntry, at = self.hotel, access = crate::any_of!(REFUNDS_WRITE))]
 pub struct ReverseCompanyPayment {
     pub hotel: HotelId,
     pub company: CompanyId,
@@ -257,7 +252,7 @@ pub struct ReverseCompanyPayment {
 
 /// Allocates a payment's credit to open invoices, and returns the payment's entry.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = AccountEntry, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BILLING_WRITE))]
+#[request(reply = AccountEntry, at = self.hotel, access = crate::any_of!(BILLING_WRITE))]
 pub struct AllocateCompanyPayment {
     pub hotel: HotelId,
     pub company: CompanyId,
@@ -269,7 +264,7 @@ pub struct AllocateCompanyPayment {
 
 /// Reads one entry of an account.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = AccountEntry, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(INVOICES_READ))]
+#[request(reply = AccountEntry, at = self.hotel, access = crate::any_of!(INVOICES_READ))]
 pub struct GetAccountEntry {
     pub hotel: HotelId,
     pub company: CompanyId,
@@ -278,7 +273,7 @@ pub struct GetAccountEntry {
 
 /// Reads the present state of a company's account.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Account, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(INVOICES_READ), heavy)]
+#[request(reply = Account, at = self.hotel, access = crate::any_of!(INVOICES_READ), heavy)]
 pub struct GetAccount {
     pub hotel: HotelId,
     pub company: CompanyId,
@@ -350,7 +345,7 @@ pub struct Receivables {
 
 /// Reads a company's statement.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Statement, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(INVOICES_READ), heavy)]
+#[request(reply = Statement, at = self.hotel, access = crate::any_of!(INVOICES_READ), heavy)]
 pub struct GetStatement {
     pub hotel: HotelId,
     pub company: CompanyId,
@@ -377,7 +372,7 @@ impl Statement {
 
 /// Reads the room nights that a company's guests stayed in a period, and the commission on them.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Commission, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(INVOICES_READ), heavy)]
+#[request(reply = Commission, at = self.hotel, access = crate::any_of!(INVOICES_READ), heavy)]
 pub struct GetCommission {
     pub hotel: HotelId,
     pub company: CompanyId,

@@ -218,10 +218,7 @@ pub enum FoundStays {
 
 /// Lists the stays that are in house, and the expected ones with a door for a night that is not over.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Vec<super::StayProgress>,
-    route = Route::Slot(self.hotel.slot()),
-    access = crate::any_of!(STAYS_READ, RESERVATIONS_READ), heavy)]
+#[request(reply = Vec<super::StayProgress>, at = self.hotel, access = crate::any_of!(STAYS_READ, RESERVATIONS_READ), heavy)]
 pub struct ListDoorAccess {
     pub hotel: HotelId,
 }

@@ -181,7 +181,7 @@ impl Reservation {
 
 /// Adds a guest who has no reservation yet.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
-#[request(reply = GuestRecord, route = Route::Slot(self.hotel.slot()), access = WRITERS)]
+#[request(reply = GuestRecord, at = self.hotel, access = WRITERS)]
 pub struct CreateGuest {
     pub hotel: HotelId,
     pub details: ContactDetails,
@@ -189,7 +189,7 @@ pub struct CreateGuest {
 
 /// Replaces the details of a guest. The guest's reservations keep theirs.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
-#[request(reply = GuestRecord, route = Route::Slot(self.hotel.slot()), access = WRITERS)]
+#[request(reply = GuestRecord, at = self.hotel, access = WRITERS)]
 pub struct UpdateGuest {
     pub hotel: HotelId,
     pub guest: GuestId,
@@ -200,7 +200,7 @@ pub struct UpdateGuest {
 
 /// Appends a note about a guest. Repeating the latest note has no effect.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
-#[request(reply = GuestRecord, route = Route::Slot(self.hotel.slot()), access = WRITERS)]
+#[request(reply = GuestRecord, at = self.hotel, access = WRITERS)]
 pub struct AddGuestNote {
     pub hotel: HotelId,
     pub guest: GuestId,
@@ -212,7 +212,7 @@ pub struct AddGuestNote {
 
 /// Removes a note about a guest, if it is still there.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = GuestRecord, route = Route::Slot(self.hotel.slot()), access = WRITERS)]
+#[request(reply = GuestRecord, at = self.hotel, access = WRITERS)]
 pub struct RemoveGuestNote {
     pub hotel: HotelId,
     pub guest: GuestId,
@@ -225,7 +225,7 @@ pub struct RemoveGuestNote {
 /// Moves a duplicate's reservations and notes to a guest, and fills in missing details. The duplicate's id
 /// then refers to the guest. Repeating it has no effect.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = GuestRecord, route = Route::Slot(self.hotel.slot()), access = WRITERS)]
+#[request(reply = GuestRecord, at = self.hotel, access = WRITERS)]
 pub struct MergeGuests {
     pub hotel: HotelId,
     pub guest: GuestId,
@@ -274,7 +274,7 @@ pub struct ListGuests {
 
 /// Lists guests in the order of their last changes, with those whose records were removed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<ChangedGuest>, route = Route::Slot(self.hotel.slot()), access = READERS, heavy)]
+#[request(reply = Vec<ChangedGuest>, at = self.hotel, access = READERS, heavy)]
 pub struct ListChangedGuests {
     pub hotel: HotelId,
     /// The time and the id of the previous page's last guest. The first page has the id 0.

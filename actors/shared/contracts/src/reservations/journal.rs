@@ -4,7 +4,7 @@ use domain::{
     CompanyId, Currency, Date, HotelId, InvoiceId, MethodKind, PaymentId, Percent, ReservationId, TaxKey,
     TaxKind,
 };
-use protocol::{Request, Route};
+use protocol::Request;
 use serde::{Deserialize, Serialize};
 
 use super::{Nights, RevenueKind, WriteOffKind};
@@ -292,7 +292,7 @@ pub struct BooksStatus {
 
 /// Reads one page of the entries of closed days, in the order of their [positions](JournalPosition).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = JournalPage, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BOOKS_READ), heavy)]
+#[request(reply = JournalPage, at = self.hotel, access = crate::any_of!(BOOKS_READ), heavy)]
 pub struct GetJournal {
     pub hotel: HotelId,
     pub days: Nights,
@@ -313,7 +313,7 @@ pub struct JournalPage {
 
 /// Reads the closed days of a period.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = ClosedDays, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BOOKS_READ), heavy)]
+#[request(reply = ClosedDays, at = self.hotel, access = crate::any_of!(BOOKS_READ), heavy)]
 pub struct ListClosedDays {
     pub hotel: HotelId,
     /// At most [`CALENDAR_NIGHTS_MAX`](super::CALENDAR_NIGHTS_MAX).
@@ -340,7 +340,7 @@ pub struct DaySeal {
 
 /// Reads the next part of the bytes that the hashes of closed days cover. Only a closed day has any.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = DayChainPage, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BOOKS_READ), heavy)]
+#[request(reply = DayChainPage, at = self.hotel, access = crate::any_of!(BOOKS_READ), heavy)]
 pub struct GetDayChain {
     pub hotel: HotelId,
     pub days: Nights,
@@ -361,7 +361,7 @@ pub struct DayChainPage {
 
 /// Reads the balances at the end of a day. For the open day or a later one, they are those of the open day so far.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Balances, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BOOKS_READ), heavy)]
+#[request(reply = Balances, at = self.hotel, access = crate::any_of!(BOOKS_READ), heavy)]
 pub struct GetBalances {
     pub hotel: HotelId,
     pub date: Date,

@@ -4,7 +4,7 @@
 use domain::input::PositiveAmount;
 use domain::{Currency, Date, ExtraId, HotelId, Liability, Percent, TaxAmount};
 use input::{Input, Int, Text};
-use protocol::{Request, Route, Timestamp};
+use protocol::{Request, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::DESCRIPTION_CHARS_MAX;
@@ -130,7 +130,7 @@ impl From<SaleRefusal> for super::Refusal {
 
 /// Records a sale and its payment on the current business day.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Sale, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BILLING_WRITE))]
+#[request(reply = Sale, at = self.hotel, access = crate::any_of!(BILLING_WRITE))]
 pub struct RecordSale {
     pub hotel: HotelId,
     pub lines: Vec<NewSaleLine>,
@@ -139,7 +139,7 @@ pub struct RecordSale {
 
 /// Reverses a sale and its payment on the current business day. Repeating it changes nothing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Sale, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(REFUNDS_WRITE))]
+#[request(reply = Sale, at = self.hotel, access = crate::any_of!(REFUNDS_WRITE))]
 pub struct ReverseSale {
     pub hotel: HotelId,
     pub number: u32,

@@ -22,7 +22,7 @@ pub struct CreateTestClock {
 /// One turn processes a limited number of them. If more remain, the clock stops at the last one processed,
 /// and the request has to be repeated.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = TestClock, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(HOTEL_WRITE))]
+#[request(reply = TestClock, at = self.hotel, access = crate::any_of!(HOTEL_WRITE))]
 pub struct AdvanceTestClock {
     pub hotel: HotelId,
     pub to: Timestamp,
@@ -32,7 +32,7 @@ pub struct AdvanceTestClock {
 /// refunds sent first, because their times may be far in the future. If there are too many for one turn, the
 /// reply is `false`, and the request has to be repeated.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = bool, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(HOTEL_WRITE))]
+#[request(reply = bool, at = self.hotel, access = crate::any_of!(HOTEL_WRITE))]
 pub struct DeleteTestClock {
     pub hotel: HotelId,
 }

@@ -1,7 +1,7 @@
 //! Write-offs: amounts that the hotel gives up without lowering a price. Revenue, VAT and invoices stay as they are.
 
 use domain::{CompanyId, HotelId, Money, ReservationId};
-use protocol::{Personal, Request, Route};
+use protocol::{Personal, Request};
 use serde::{Deserialize, Serialize};
 
 use super::{AccountEntry, Payer, PostedLine};
@@ -43,7 +43,7 @@ pub struct WriteOff {
 /// Cancelling the item reverses its write-offs. A payment that exceeds the open items reverses write-offs as far as it covers them: those
 /// of the invoices that it names, or else the company's bad debts. So a prepayment does not undo last year's bank fees.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = AccountEntry, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(REFUNDS_WRITE))]
+#[request(reply = AccountEntry, at = self.hotel, access = crate::any_of!(REFUNDS_WRITE))]
 pub struct WriteOffCompanyItem {
     pub hotel: HotelId,
     pub company: CompanyId,
