@@ -161,11 +161,8 @@ fn of_line(reservation: &Reservation, line: &FolioLine) -> Option<Adjustment> {
         return None;
     }
     let is_moved_credit = |id| {
-        reservation
-            .billing
-            .payments
-            .iter()
-            .any(|one| one.id == id && one.method == Some(HotelMethod::MovedCredit))
+        let mut payments = reservation.billing.payments.iter();
+        payments.any(|one| one.id == id && one.method == Some(HotelMethod::MovedCredit))
     };
     let kind = match (&line.item, line.reverses) {
         // A move that is taken back counts once: here, where it has its reason.

@@ -8,8 +8,7 @@ use super::state::{BALANCES, BOOKS, CLOSED_DAYS, JOURNAL, OPEN_DAYS, PAST_DAYS, 
 use super::{Books, cash_book, corrections, days, first_pick_up_day, hotel_of, issued, restart};
 use crate::Turn;
 use crate::events::publish;
-use crate::frame::clock::HotelClock;
-use crate::frame::zone;
+use crate::frame::{clock, zone};
 use crate::inventory::calendar::Calendar;
 
 /// The rows that one turn reads, so that holds go on between the turns of a large day.
@@ -23,7 +22,7 @@ pub(crate) fn wake(turn: &mut Turn<'_>, hotel: HotelId) -> usize {
         return 0;
     }
     let mut books = Books::current(turn, hotel);
-    let now = HotelClock::of(turn, hotel).now;
+    let now = clock::now(turn, hotel);
     // A later timer has replaced this one.
     if books.wakes_at > now {
         return 0;
@@ -48,9 +47,7 @@ fn seal(turn: &mut Turn<'_>, books: &mut Books) -> usize {
     let mut closed = Vec::new();
     while books.has_days_to_seal() && done < ROWS_MAX {
         let Sealing { date, last, .. } = books.sealing;
-        let after =
-            last.map_or(books.before_day(date), |(id, number)| (hotel.id, books.series, date, id, number));
-        let rows = turn.scan_after(&JOURNAL, &books.day_key(date), &after, ROWS_MAX);
+        let rows = turn.scan_after(&JOURNAL, &books.day_key(date), &books.after_row(date, last), ROWS_MAX);
         let with_lines = |(key, mut row): (_, JournalRow)| {
             row.lines = issued::lines(hotel.id, date, &row);
             turn.put(&JOURNAL, &key, &row);
@@ -68,8 +65,7 @@ fn seal(turn: &mut Turn<'_>, books: &mut Books) -> usize {
     }
     if !closed.is_empty() {
         cash_book::transferred::finish(turn, books);
-        let now = HotelClock::of(turn, hotel.id).now;
-        publish(turn, hotel.id, now, closed);
+        publish(turn, hotel.id, clock::now(turn, hotel.id), closed);
     }
     done
 }

@@ -184,12 +184,8 @@ impl Books {
     /// Sets a timer, by the hotel's clock. Earlier ones then find nothing to do.
     pub fn wake_at(&mut self, turn: &mut Turn<'_>, at: Timestamp) {
         self.wakes_at = at;
-        HotelClock::of(turn, self.hotel).schedule(
-            turn,
-            at,
-            ReservationId(self.hotel.0),
-            Timer::CloseDay(self.hotel),
-        );
+        let clock = HotelClock::of(turn, self.hotel);
+        clock.schedule(turn, at, ReservationId(self.hotel.0), Timer::CloseDay(self.hotel));
     }
 
     pub fn store(&self, turn: &mut Turn<'_>) {
@@ -253,7 +249,7 @@ impl Books {
                 .retain(|measure, _| !matches!(measure, Measure::PickUp { day } if is_past || *day < recent));
             // An export has the statistics of the past.
             if is_past && is_opening && date != AT_ONCE && !(is_transferred && self.is_restored) {
-                let key = (self.hotel, self.series, date);
+                let key = self.day_key(date);
                 let mut past = turn.get(&PAST_DAYS, &key).unwrap_or_default();
                 past.add_all(figures.by_account());
                 turn.put(&PAST_DAYS, &key, &past);
@@ -295,7 +291,7 @@ impl Books {
     }
 
     fn add_to_day(&self, turn: &mut Turn<'_>, date: Date, added: JournalRow, night: Figures, recent: Date) {
-        let day_key = (self.hotel, self.series, date);
+        let day_key = self.day_key(date);
         let mut day = turn.get(&OPEN_DAYS, &day_key).unwrap_or_default();
         day.0.retain(|measure, _| !matches!(measure, Measure::PickUp { day } if *day < recent));
         day.add_all(night);
@@ -308,8 +304,7 @@ impl Books {
         if added.figures.is_empty() && added.opening.is_empty() {
             return;
         }
-        let (id, number) = added.origin.key();
-        let key = (self.hotel, self.series, date, id, number);
+        let key = self.row_key(date, added.origin.key());
         let mut row = turn.get(&JOURNAL, &key).unwrap_or_else(|| JournalRow::new(added.origin));
         row.figures.add_all(added.figures);
         row.opening.add_all(added.opening);
@@ -347,27 +342,16 @@ impl Books {
                 }
             }
             AccountItem::WriteOff { kind, parts } => {
-                figures.add(
-                    Measure::Posting { subject: Subject::WriteOff, account: company, rate: None },
-                    entry.amount,
-                );
+                let posting = |account, rate| Measure::Posting { subject: Subject::WriteOff, account, rate };
+                figures.add(posting(company, None), entry.amount);
                 for (rate, part) in parts {
-                    let expense = Measure::Posting {
-                        subject: Subject::WriteOff,
-                        account: LedgerAccount::WriteOff { kind: *kind },
-                        rate: *rate,
-                    };
+                    let expense = posting(LedgerAccount::WriteOff { kind: *kind }, *rate);
                     figures.add(expense, -entry.amount.signum() * part);
                 }
             }
         }
-        self.enter_by(
-            turn,
-            Origin::CompanyPayment(entry.company, entry.number),
-            Dated::from([(date, figures)]),
-            entering,
-            &|_| Some(entry.by.clone()),
-        );
+        let origin = Origin::CompanyPayment(entry.company, entry.number);
+        self.enter_by(turn, origin, Dated::from([(date, figures)]), entering, &|_| Some(entry.by.clone()));
     }
 }
 

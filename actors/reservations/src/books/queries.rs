@@ -51,18 +51,15 @@ fn books(view: &View<'_>, id: HotelId) -> Result<Books, Refusal> {
 #[group::handler]
 fn get_journal(view: &View<'_>, request: &GetJournal) -> Result<JournalPage, Refusal> {
     let books = books(view, request.hotel)?;
-    let last = request.days.to.min(if request.with_open_day {
-        books.open_day
-    } else {
-        books.sealing.date.plus_days(-1)
-    });
+    let last = if request.with_open_day { books.open_day } else { books.sealing.date.plus_days(-1) };
+    let last = last.min(request.days.to);
     let mut start = books.before_day(request.days.from);
     if let Some(after) = request.after {
         // The row of that entry can have further ones.
         let (id, number) = after.origin;
         let before = match (number.checked_sub(1), id.checked_sub(1)) {
-            (Some(number), _) => (books.hotel, books.series, after.date, id, number),
-            (None, Some(id)) => (books.hotel, books.series, after.date, id, u32::MAX),
+            (Some(number), _) => books.row_key(after.date, (id, number)),
+            (None, Some(id)) => books.row_key(after.date, (id, u32::MAX)),
             (None, None) => books.before_day(after.date),
         };
         start = start.max(before);
@@ -100,10 +97,7 @@ fn get_day_chain(view: &View<'_>, request: &GetDayChain) -> Result<DayChainPage,
         if bytes >= CHAIN_PAGE_BYTES {
             return Ok(DayChainPage { next: Some((date, None)), ..page });
         }
-        let start = after
-            .take()
-            .map_or(books.before_day(date), |(id, number)| (books.hotel, books.series, date, id, number));
-        for (_, row) in view.scan_after(&JOURNAL, &key, &start, false) {
+        for (_, row) in view.scan_after(&JOURNAL, &key, &books.after_row(date, after.take()), false) {
             page.lines.push_str(&row.lines);
             bytes += row.lines.len();
             if bytes >= CHAIN_PAGE_BYTES {

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 
 use contracts::payments::{DisputeSums, PaidOut};
 use contracts::reservations::{
-    Breakdown, Figures, FolioItem, FolioLine, LedgerAccount, Measure, Payer, PaymentKind, ReceivedPayment,
-    Reduction, Reservation, RevenueKind, Stay, Subject, WriteOffKind,
+    Breakdown, FolioItem, FolioLine, LedgerAccount, Measure, Payer, PaymentKind, ReceivedPayment, Reduction,
+    Reservation, RevenueKind, Stay, Subject, WriteOffKind,
 };
 use domain::pricing::allocate;
 use domain::{Date, Percent, TaxKind};
@@ -78,8 +78,7 @@ impl Derivation<'_> {
         amount: i64,
     ) {
         if amount != 0 {
-            let figures: &mut Figures = self.dated.entry(date).or_default();
-            figures.transfer(subject, debit, credit, amount);
+            self.dated.entry(date).or_default().transfer(subject, debit, credit, amount);
         }
     }
 
@@ -103,11 +102,8 @@ impl Derivation<'_> {
         let posting = |account, rate| Measure::Posting { subject: Subject::Charges, account, rate };
         let date = line.date;
         let payer = line.payer.company();
-        self.add(
-            date,
-            posting(payer.map_or(LedgerAccount::Guests, |company| LedgerAccount::Company { company }), None),
-            line.amount,
-        );
+        let debtor = payer.map_or(LedgerAccount::Guests, |company| LedgerAccount::Company { company });
+        self.add(date, posting(debtor, None), line.amount);
         // A discount belongs to the night that it reduces, even if it is posted later.
         let reservation = self.reservation;
         let original = reduction.and_then(|part| reservation.folio.line(part.line)).unwrap_or(line);
@@ -119,11 +115,8 @@ impl Derivation<'_> {
                 }
             }
             gross.push((revenue.vat, revenue.net));
-            self.add(
-                date,
-                posting(LedgerAccount::of_charge(revenue.kind, line.liability), revenue.vat),
-                -revenue.net,
-            );
+            let account = LedgerAccount::of_charge(revenue.kind, line.liability);
+            self.add(date, posting(account, revenue.vat), -revenue.net);
         }
         let guests = self.stay(line).map_or(0, |stay| i64::from(stay.guests()));
         let has_night =
@@ -146,21 +139,15 @@ impl Derivation<'_> {
         }
         if let Some(charged) = &mut self.charged {
             for &(rate, amount) in &gross {
-                let sum = charged
-                    .entry((line.payer, line.item.is_due_at_hotel()))
-                    .or_default()
-                    .entry(rate)
-                    .or_default();
+                let rates = charged.entry((line.payer, line.item.is_due_at_hotel())).or_default();
+                let sum = rates.entry(rate).or_default();
                 *sum = sum.saturating_add(amount);
             }
         }
         if payer.is_none() {
             self.deposits.charge(original, &gross);
         }
-        if reduction.is_none()
-            && matches!(line.item, FolioItem::RoomNight { .. })
-            && !self.reservation.terms.is_day_use
-        {
+        if reduction.is_none() && line.item.is_room_night() && !self.reservation.terms.is_day_use {
             self.night(line, guests);
         }
     }
@@ -169,12 +156,9 @@ impl Derivation<'_> {
         let date = line.date;
         let rooms = if line.reverses.is_some() { -1 } else { 1 };
         let country = Breakdown::Country { country: self.reservation.booker.details.country.clone() };
+        let unpriced = i64::from(line.amount == 0) * rooms;
         for group in self.groups(line) {
-            self.add(
-                date,
-                Measure::RoomsWithoutPrice { group: group.clone() },
-                i64::from(line.amount == 0) * rooms,
-            );
+            self.add(date, Measure::RoomsWithoutPrice { group: group.clone() }, unpriced);
             self.add(date, Measure::Guests { group: group.clone() }, guests * rooms);
             self.add(date, Measure::RoomsSold { group }, rooms);
         }
@@ -222,11 +206,8 @@ impl Derivation<'_> {
         let posting = |account, rate| Measure::Posting { subject: Subject::WriteOff, account, rate };
         self.add(line.date, posting(LedgerAccount::Guests, None), line.amount);
         for (rate, share) in divide(line.amount.abs(), &rates) {
-            self.add(
-                line.date,
-                posting(LedgerAccount::WriteOff { kind }, rate),
-                -share * line.amount.signum(),
-            );
+            let expense = posting(LedgerAccount::WriteOff { kind }, rate);
+            self.add(line.date, expense, -share * line.amount.signum());
         }
         self.written_off.insert(number, rates);
     }
@@ -237,40 +218,29 @@ impl Derivation<'_> {
         let amount = line.amount;
         let method = |id| self.reservation.billing.payments.iter().find(|payment| payment.id == id)?.method;
         let kind = |id| method(id).map_or(PaymentKind::Online, PaymentKind::AtHotel);
-        let (subject, account, measure) = match line.item {
-            FolioItem::Payment { payment: id } => (
-                Subject::Payment { payment: id },
-                LedgerAccount::of_method(method(id)),
-                Measure::Received { kind: kind(id) },
-            ),
-            FolioItem::Refund { payment: id, .. } => (
-                Subject::Refund { payment: id },
-                LedgerAccount::of_method(method(id)),
-                Measure::Refunded { kind: kind(id) },
-            ),
-            FolioItem::Chargeback { payment: id } => (
-                Subject::Dispute { payment: id },
-                LedgerAccount::Disputes,
-                Measure::Refunded { kind: kind(id) },
-            ),
-            FolioItem::PaidBack { method } => (
-                Subject::PaidElsewhere,
-                LedgerAccount::of_method(Some(method)),
-                Measure::Refunded { kind: PaymentKind::AtHotel(method) },
-            ),
-            FolioItem::PaidAtChannel => (
-                Subject::PaidElsewhere,
-                LedgerAccount::ChannelClearing,
-                Measure::Received { kind: PaymentKind::Elsewhere },
-            ),
-            _ => (
-                Subject::PaidElsewhere,
-                LedgerAccount::Opening,
-                Measure::Received { kind: PaymentKind::Elsewhere },
-            ),
+        let account = |id| LedgerAccount::of_method(method(id));
+        let (subject, account, kind) = match line.item {
+            FolioItem::Payment { payment } => (Subject::Payment { payment }, account(payment), kind(payment)),
+            FolioItem::Refund { payment, .. } => {
+                (Subject::Refund { payment }, account(payment), kind(payment))
+            }
+            FolioItem::Chargeback { payment } => {
+                (Subject::Dispute { payment }, LedgerAccount::Disputes, kind(payment))
+            }
+            FolioItem::PaidBack { method } => {
+                (Subject::PaidElsewhere, LedgerAccount::of_method(Some(method)), PaymentKind::AtHotel(method))
+            }
+            FolioItem::PaidAtChannel => {
+                (Subject::PaidElsewhere, LedgerAccount::ChannelClearing, PaymentKind::Elsewhere)
+            }
+            _ => (Subject::PaidElsewhere, LedgerAccount::Opening, PaymentKind::Elsewhere),
         };
-        let is_refund = matches!(measure, Measure::Refunded { .. });
-        self.add(date, measure, if is_refund { amount } else { -amount });
+        match line.item {
+            FolioItem::Refund { .. } | FolioItem::Chargeback { .. } | FolioItem::PaidBack { .. } => {
+                self.add(date, Measure::Refunded { kind }, amount);
+            }
+            _ => self.add(date, Measure::Received { kind }, -amount),
+        }
         self.add(date, Measure::Posting { subject, account, rate: None }, -amount);
         self.add(date, Measure::Posting { subject, account: LedgerAccount::Guests, rate: None }, amount);
         self.deposits.receive(date, subject, -amount);
@@ -287,13 +257,8 @@ impl Derivation<'_> {
         for (_, date, amount) in charges {
             covered = covered.saturating_add(amount);
             let part = covered.min(total).max(0) - owed;
-            self.transfer(
-                date,
-                Subject::Collected,
-                LedgerAccount::Company { company },
-                LedgerAccount::Guests,
-                part,
-            );
+            let portal = LedgerAccount::Company { company };
+            self.transfer(date, Subject::Collected, portal, LedgerAccount::Guests, part);
             owed += part;
         }
         self.deposits.transferred = total;
@@ -302,46 +267,24 @@ impl Derivation<'_> {
     /// The movements of a payment that have no line on the folio.
     fn payment(&mut self, payment: &ReceivedPayment) {
         let id = payment.id;
+        let (refund, dispute) = (Subject::Refund { payment: id }, Subject::Dispute { payment: id });
         let money = LedgerAccount::of_method(payment.method);
         let kind = payment.method.map_or(PaymentKind::Online, PaymentKind::AtHotel);
         // Each refund is first credited to the account of its payment.
         for PaidOut { method, amount } in self.reservation.billing.paid_out_of(id) {
             let paid_from = LedgerAccount::of_method(Some(method));
-            self.transfer(AT_ONCE, Subject::Refund { payment: id }, money.clone(), paid_from, amount);
+            self.transfer(AT_ONCE, refund, money.clone(), paid_from, amount);
             self.add(AT_ONCE, Measure::Refunded { kind }, -amount);
             self.add(AT_ONCE, Measure::Refunded { kind: PaymentKind::AtHotel(method) }, amount);
         }
         let DisputeSums { withheld, lost, .. } = payment.refunds.disputes;
-        self.transfer(
-            AT_ONCE,
-            Subject::Dispute { payment: id },
-            LedgerAccount::Disputes,
-            money.clone(),
-            withheld + lost,
-        );
+        self.transfer(AT_ONCE, dispute, LedgerAccount::Disputes, money.clone(), withheld + lost);
         if payment.is_rejected() {
-            self.transfer(
-                AT_ONCE,
-                Subject::Dispute { payment: id },
-                LedgerAccount::Guests,
-                LedgerAccount::Disputes,
-                lost,
-            );
+            self.transfer(AT_ONCE, dispute, LedgerAccount::Guests, LedgerAccount::Disputes, lost);
             self.add(AT_ONCE, Measure::Refunded { kind }, lost);
-            self.transfer(
-                AT_ONCE,
-                Subject::Payment { payment: id },
-                money.clone(),
-                LedgerAccount::Guests,
-                payment.captured,
-            );
-            self.transfer(
-                AT_ONCE,
-                Subject::Refund { payment: id },
-                LedgerAccount::Guests,
-                money,
-                payment.refunds.sent(),
-            );
+            let received = Subject::Payment { payment: id };
+            self.transfer(AT_ONCE, received, money.clone(), LedgerAccount::Guests, payment.captured);
+            self.transfer(AT_ONCE, refund, LedgerAccount::Guests, money, payment.refunds.sent());
             self.add(AT_ONCE, Measure::Received { kind }, payment.captured);
             self.add(AT_ONCE, Measure::Refunded { kind }, payment.refunds.sent());
         }
@@ -363,11 +306,8 @@ impl Derivation<'_> {
         for (date, company, amount) in due {
             let creditor = LedgerAccount::Company { company };
             self.transfer(date, Subject::Commission, LedgerAccount::Commission, creditor, amount);
-            self.add(
-                date,
-                Measure::Commission { source: reservation.origin.source.name().to_owned() },
-                amount,
-            );
+            let source = reservation.origin.source.name().to_owned();
+            self.add(date, Measure::Commission { source }, amount);
         }
     }
 }

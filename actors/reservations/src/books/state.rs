@@ -167,6 +167,16 @@ impl Books {
         (self.hotel, self.series, date)
     }
 
+    /// The key of a row of the journal, by its date and the key of its origin.
+    pub const fn row_key(&self, date: Date, (id, number): (u128, u32)) -> JournalKey {
+        (self.hotel, self.series, date, id, number)
+    }
+
+    /// The key after which the rows of a day go on, if `last` is the origin of the last one that was read.
+    pub fn after_row(&self, date: Date, last: Option<(u128, u32)>) -> JournalKey {
+        last.map_or(self.before_day(date), |origin| self.row_key(date, origin))
+    }
+
     /// The key after which the rows of a day begin.
     pub const fn before_day(&self, date: Date) -> JournalKey {
         (self.hotel, self.series, date.plus_days(-1), u128::MAX, u32::MAX)

@@ -13,6 +13,7 @@ use protocol::Timestamp;
 use super::counts;
 use crate::books::{Books, Entering};
 use crate::companies::trees::{ENTRIES_BY_INVOICE, LAST_ACCOUNT_ENTRY};
+use crate::events::versions::index_open_amount;
 use crate::frame::{clock, zone};
 use crate::records::{
     ACCOUNT_ENTRIES, BANK, COMPANY_PAYMENTS, HOTELS, INVOICES, INVOICES_BY_CHANGE, OPEN_ITEMS,
@@ -186,20 +187,11 @@ impl Ledger {
                     turn.remove(&INVOICES_BY_CHANGE, &(hotel, at, *sequence));
                 }
                 turn.put(&INVOICES_BY_CHANGE, &(hotel, self.now, *sequence), &document.id);
-                crate::events::versions::index_open_amount(
-                    turn,
-                    (hotel, *sequence),
-                    document.id,
-                    entry.open(),
-                );
+                index_open_amount(turn, (hotel, *sequence), document.id, entry.open());
             }
             (_, None) => {
-                Books::current(turn, hotel).enter_company_payment(
-                    turn,
-                    entry,
-                    self.business_date,
-                    self.entering,
-                );
+                let mut books = Books::current(turn, hotel);
+                books.enter_company_payment(turn, entry, self.business_date, self.entering);
                 turn.put(&COMPANY_PAYMENTS, &(hotel, self.business_date, company, entry.number), &());
             }
             (_, Some(_)) => {}
@@ -239,7 +231,7 @@ fn event(turn: &Turn<'_>, hotel: HotelId, entry: &AccountEntry, is_new: bool) ->
     match &entry.item {
         AccountItem::Document { document, due_on, paid, counterpart, .. } => {
             let other = counterpart.as_ref().map(|other| other.id);
-            let stored = turn.get(&crate::records::INVOICES, &document.id);
+            let stored = turn.get(&INVOICES, &document.id);
             let is_test = stored.map_or(entry.test_bank.is_some(), |invoice| invoice.content.is_test);
             let invoice = InvoiceChange {
                 id: document.id,

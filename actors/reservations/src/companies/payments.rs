@@ -52,27 +52,14 @@ impl Settled {
     }
 }
 
-pub(crate) fn record(turn: &mut Turn<'_>, request: RecordCompanyPayment) -> Result<AccountEntry, Refusal> {
-    record_for(turn, request, None)
-}
-
-/// [`record`], for a payment that settles the entry `first` before older ones.
-pub(super) fn record_for(
+/// Records a payment or a refund. A payment settles the entry `first` before older ones.
+pub(crate) fn record(
     turn: &mut Turn<'_>,
     request: RecordCompanyPayment,
     first: Option<u32>,
 ) -> Result<AccountEntry, Refusal> {
-    let RecordCompanyPayment {
-        hotel,
-        company,
-        amount,
-        method,
-        reference,
-        value_date,
-        invoices,
-        refuses_excess,
-    } = request;
-    let (hotel, ledger) = open(turn, hotel, company)?;
+    let RecordCompanyPayment { company, amount, method, reference, value_date, invoices, .. } = request;
+    let (hotel, ledger) = open(turn, request.hotel, company)?;
     if !hotel.has_method(method) {
         return Err(Refusal::NotPayable(NotPayable::NoSuchMethod));
     }
@@ -104,7 +91,7 @@ pub(super) fn record_for(
     if is_refund && method.is_cash() {
         crate::books::cash_book::by_hand::require_cash(turn, hotel.id, -amount)?;
     }
-    if refuses_excess && amount > settled.total() {
+    if request.refuses_excess && amount > settled.total() {
         return Err(CompanyRefusal::Excess.into());
     }
     // No writes above this line, no refusals below it.

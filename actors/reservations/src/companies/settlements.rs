@@ -46,7 +46,7 @@ pub(crate) fn settle(turn: &mut Turn<'_>, request: SettleBookings) -> Result<Acc
             invoices: Vec::new(),
             refuses_excess: false,
         };
-        payments::record_for(turn, payment, Some(entry.number))?;
+        payments::record(turn, payment, Some(entry.number))?;
     }
     ledger.entry(turn, entry.number)
 }

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use contracts::events::{Change, EventObject, EventType};
-use contracts::reservations::{Reservation, Stay, StayStatus};
+use contracts::reservations::{Night, Reservation, Stay, StayStatus};
 use domain::{Date, ReservationId};
 use protocol::Timestamp;
 
@@ -121,8 +121,8 @@ fn moving_days((stay, status): (&Stay, StayStatus)) -> Vec<Date> {
 }
 
 fn are_same_rooms(one: &Stay, other: &Stay) -> bool {
-    let rooms = |stay: &Stay| stay.nights.iter().map(|night| (night.date, night.room)).collect::<Vec<_>>();
-    rooms(one) == rooms(other)
+    let room = |night: &Night| (night.date, night.room);
+    one.nights.iter().map(room).eq(other.nights.iter().map(room))
 }
 
 fn local_time(turn: &Turn<'_>, of: &Reservation, now: Timestamp) -> LocalTime {

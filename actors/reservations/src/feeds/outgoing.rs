@@ -81,14 +81,8 @@ fn list_busy_periods(
             || calendar.night(night).stop_sell
             || (is_sold_out(&calendar, night, rooms) && !room.closed.contains(night))
     };
-    add(
-        nights
-            .each()
-            .filter(is_closed)
-            .collect::<NightSet>()
-            .without(&stays.iter().map(segments::nights).collect()),
-        None,
-    );
+    let unsaleable: NightSet = nights.each().filter(is_closed).collect();
+    add(unsaleable.without(&stays.iter().map(segments::nights).collect()), None);
     periods.sort_by_key(|period| period.from);
     let nights: NightSet =
         periods.iter().map(|one| Nights { from: one.from, to: one.until.plus_days(-1) }).collect();

@@ -6,7 +6,7 @@ use contracts::reservations::{Folio, FolioItem, FolioLine, Payer, Reduction, Res
 use domain::TaxAmount;
 
 use super::Posting;
-use super::remainders::{Rank, Remainders, is_percentage_of_night};
+use super::remainders::{Rank, Remainders, add_taxes, is_percentage_of_night};
 use super::share_line::splits;
 
 /// The [`Rank`] of nights, with the tourist taxes that are a percentage of their price.
@@ -29,11 +29,6 @@ pub(crate) fn left(reservation: &Reservation, rank: Rank<'_>) -> i64 {
     Remainders::of(reservation).left(rank)
 }
 
-/// The sum of some reductions, as a positive amount.
-pub(super) fn sum<'a>(reductions: impl IntoIterator<Item = &'a Reduction>) -> i64 {
-    reductions.into_iter().map(|reduction| -reduction.amount).sum()
-}
-
 /// `line` with these reductions, and with their amounts and taxes.
 pub(super) fn reducing(folio: &Folio, line: FolioLine, mut reduces: Vec<Reduction>) -> FolioLine {
     reduces.sort_by_key(|reduction| reduction.line);
@@ -42,9 +37,7 @@ pub(super) fn reducing(folio: &Folio, line: FolioLine, mut reduces: Vec<Reductio
             return false;
         }
         (kept.amount, kept.persons) = (kept.amount + next.amount, kept.persons + next.persons);
-        for (own, (amount, base)) in kept.taxes.iter_mut().zip(&next.taxes) {
-            *own = (own.0 + amount, own.1 + base);
-        }
+        add_taxes(&mut kept.taxes, &next.taxes);
         true
     });
     let mut taxes = Vec::new();
@@ -55,7 +48,7 @@ pub(super) fn reducing(folio: &Folio, line: FolioLine, mut reduces: Vec<Reductio
         }
     }
     taxes.retain(|tax| (tax.amount, tax.base) != (0, 0));
-    FolioLine { amount: -sum(&reduces), taxes, reduces, ..line }
+    FolioLine { amount: reduces.iter().map(|reduction| reduction.amount).sum(), taxes, reduces, ..line }
 }
 
 impl Posting {

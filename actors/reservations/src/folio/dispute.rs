@@ -17,12 +17,8 @@ impl Posting {
             return;
         }
         self.take_back_shares(reservation, before.id, lost.max(0));
-        self.append_money(
-            &mut reservation.folio,
-            FolioItem::Chargeback { payment: before.id },
-            lost,
-            before.payer,
-        );
+        let item = FolioItem::Chargeback { payment: before.id };
+        self.append_money(&mut reservation.folio, item, lost, before.payer);
         let due = reservation.totals_of(before.payer).due;
         let payment = &mut reservation.billing.payments[index];
         // Later orders have included the loss. If it is reversed, only the part that the guest does not owe is refunded.

@@ -14,8 +14,7 @@ impl Posting {
     /// Charges a fee for the nights that were reversed after the first `since` lines, to their stays and payers. It keeps its share of their taxes,
     /// so that credit notes reverse those of the refund only.
     pub(super) fn fee(self, reservation: &mut Reservation, kind: FeeKind, amount: i64, since: usize) {
-        let is_given_up =
-            |line: &&FolioLine| line.reverses.is_some() && matches!(line.item, FolioItem::RoomNight { .. });
+        let is_given_up = |line: &&FolioLine| line.reverses.is_some() && line.item.is_room_night();
         let given_up: Folio = reservation.folio.lines[since..].iter().filter(is_given_up).cloned().collect();
         let mut taxes = given_up.taxes(|_| true);
         let mut whole = -given_up.sum(|_| true);
@@ -53,7 +52,7 @@ impl Posting {
     fn fee_shares(self, reservation: &Reservation, since: usize) -> Vec<(Option<u16>, i64)> {
         let mut saved = BTreeMap::<_, i64>::new();
         for line in &reservation.folio.lines[since..] {
-            if matches!(line.item, FolioItem::RoomNight { .. }) {
+            if line.item.is_room_night() {
                 *saved.entry(line.stay).or_default() -= line.amount;
             }
             for share in reservation.folio.night_shares(line) {

@@ -45,27 +45,17 @@ struct Charges<'a> {
 impl Posting {
     /// Fits the discounts to the charges, after the postings that follow the first `since` lines.
     pub(super) fn fit_discounts(self, reservation: &mut Reservation, since: usize) {
-        self.fit_restored_discounts(reservation, since, &[]);
+        self.refit_discounts(reservation, since, &[], |_| false);
     }
 
-    /// The same after charges were posted again, because the step that ended them is undone. That step had replaced the discounts with
-    /// the `former` numbers, and their shares of these charges return.
-    pub(super) fn fit_restored_discounts(self, reservation: &mut Reservation, since: usize, former: &[u32]) {
-        self.refit(reservation, since, former, |_| false);
-    }
-
-    /// The same after a change that may have given some lines other guests. A percentage tourist tax does not change with them, but a
-    /// waiver's part of it does: it has all of the tax of one guest, and half of it once a second one is added.
-    pub(super) fn fit_discounts_to_change(
-        self,
-        reservation: &mut Reservation,
-        since: usize,
-        has_other_guests: impl Fn(&FolioLine) -> bool,
-    ) {
-        self.refit(reservation, since, &[], has_other_guests);
-    }
-
-    fn refit(
+    /// [`Self::fit_discounts`], for two steps that do more.
+    ///
+    /// Charges are posted again when the step that ended them is undone. That step had replaced the discounts with the `former`
+    /// numbers, and their shares of these charges return.
+    ///
+    /// A change may give some lines other guests. A percentage tourist tax does not change with them, but a waiver's part of it
+    /// does: it has all of the tax of one guest, and half of it once a second one is added.
+    pub(super) fn refit_discounts(
         self,
         reservation: &mut Reservation,
         since: usize,

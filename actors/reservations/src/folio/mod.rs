@@ -236,7 +236,7 @@ impl Posting {
         let has_other_guests = |stay: &&Stay| guests.get(&stay.number) != Some(&stay.guests());
         let recounted: Vec<_> =
             reservation.stays.iter().filter(has_other_guests).map(|stay| stay.number).collect();
-        self.fit_discounts_to_change(reservation, since, |line| {
+        self.refit_discounts(reservation, since, &[], |line| {
             line.is_for(&recounted) && !past.contains(&line.date)
         });
         self.fee(reservation, change.fee_kind(), change.penalty, since);
@@ -326,7 +326,7 @@ impl Posting {
         let settled = reservation.folio.lines.get(length as usize..settlement.lines_after as usize);
         let replaced = settled.unwrap_or_default().iter().filter(|line| line.replaces.is_some());
         let former: Vec<_> = replaced.filter_map(|line| line.reverses).collect();
-        self.fit_restored_discounts(reservation, since, &former);
+        self.refit_discounts(reservation, since, &former, |_| false);
         self.fit_transfer_to_portal(reservation);
     }
 }

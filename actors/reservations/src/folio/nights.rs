@@ -43,7 +43,7 @@ impl Posting {
         self.round_once(&quote, folio.nights_of(&numbers), &mut new);
         let lines = new.iter().flat_map(|line| shares::of_night(line, &stays, currency));
         let with_meals = |line: FolioLine| {
-            let stay = stays.iter().find(|stay| is_room(&line) && Some(stay.number) == line.stay);
+            let stay = stays.iter().find(|stay| line.item.is_room_night() && Some(stay.number) == line.stay);
             let meals = stay.map_or(0, |stay| {
                 quote.meal_amount.saturating_mul(domain::party::diners(stay.guests(), &stay.children))
             });
@@ -64,7 +64,7 @@ impl Posting {
             for tax in missing.into_iter().filter(|tax| (tax.amount, tax.base) != (0, 0)) {
                 let has_tax = |line: &&mut FolioLine| {
                     is_wanted(&line.item)
-                        && (tax.kind != TaxKind::Vat || is_room(line))
+                        && (tax.kind != TaxKind::Vat || line.item.is_room_night())
                         && line.taxes.iter().any(|own| own.is_same_tax(&tax))
                 };
                 if let Some(line) = new.iter_mut().rfind(has_tax) {
@@ -153,8 +153,9 @@ fn move_vat(lines: &mut [FolioLine], tax: &TaxAmount, vat: &TaxAmount, currency:
     let mut pairs = Vec::new();
     let mut weights = Vec::new();
     for (own, line) in lines.iter().enumerate() {
-        let is_its =
-            |room: &FolioLine| room.date == line.date && is_room(room) && amount_of(room, vat).is_some();
+        let is_its = |room: &FolioLine| {
+            room.date == line.date && room.item.is_room_night() && amount_of(room, vat).is_some()
+        };
         if let Some(amount) = amount_of(line, tax)
             && let Some(room) = lines.iter().position(is_its)
         {
@@ -168,10 +169,6 @@ fn move_vat(lines: &mut [FolioLine], tax: &TaxAmount, vat: &TaxAmount, currency:
         add(&mut lines[room], TaxAmount { amount: -amount, base: -base, ..vat.clone() });
         add(&mut lines[own], TaxAmount { amount, base, ..vat.clone() });
     }
-}
-
-const fn is_room(line: &FolioLine) -> bool {
-    matches!(line.item, FolioItem::RoomNight { .. })
 }
 
 /// Whether the lines of a night's rooms can stand for the one that is wanted for all of them, whose taxes may be rounded differently.

@@ -91,9 +91,7 @@ fn charge_for_unseen_room(posting: Posting, reservation: &mut Reservation, fee: 
     let stays: Vec<_> =
         reservation.stays.iter().filter(|stay| stay.is_external).map(|stay| stay.number).collect();
     let mut draft = reservation.clone();
-    posting.reverse(&mut draft.folio, |_, line| {
-        line.is_for(&stays) && matches!(line.item, FolioItem::RoomNight { .. })
-    });
+    posting.reverse(&mut draft.folio, |_, line| line.is_for(&stays) && line.item.is_room_night());
     let count = draft.folio.lines.len();
     posting.fee(&mut draft, FeeKind::RoomCancellation, fee, reservation.folio.lines.len());
     reservation.folio.lines.extend(draft.folio.lines.drain(count..));
@@ -131,7 +129,7 @@ fn charge_later(posting: Posting, reservation: &mut Reservation, stays: &[u16], 
         };
         line.reverses.is_some()
             && line.is_for(stays)
-            && matches!(line.item, FolioItem::RoomNight { .. })
+            && line.item.is_room_night()
             && all().any(|stay| line.stay == Some(stay.number) && has_released(stay))
     };
     let given_up = reservation.folio.lines.iter().filter(is_given_up);

@@ -47,9 +47,7 @@ impl<'a> Remainder<'a> {
     /// Enters a reduction of this charge or of an equal one, and returns it as this charge's.
     pub fn apply(&mut self, reduction: Reduction, is_waiver: bool) -> Reduction {
         self.amount += reduction.amount;
-        for (own, (amount, base)) in self.taxes.iter_mut().zip(&reduction.taxes) {
-            *own = (own.0 + amount, own.1 + base);
-        }
+        add_taxes(&mut self.taxes, &reduction.taxes);
         self.persons += reduction.persons;
         self.exempt -= if is_waiver { reduction.persons } else { 0 };
         Reduction { line: self.number, ..reduction }
@@ -179,6 +177,13 @@ impl<'a> Remainders<'a> {
 pub(super) fn is_percentage_of_night(line: &FolioLine) -> bool {
     matches!(line.item, FolioItem::Tax { at_hotel: false, .. })
         && line.taxes.iter().any(|tax| tax.is_tourist_tax() && tax.rate.is_some())
+}
+
+/// Adds the amount and the base of each tax of a line.
+pub(super) fn add_taxes(sums: &mut [(i64, i64)], taxes: &[(i64, i64)]) {
+    for (sum, (amount, base)) in sums.iter_mut().zip(taxes) {
+        *sum = (sum.0 + amount, sum.1 + base);
+    }
 }
 
 /// `amount` times `part` / `whole`, rounded half up.

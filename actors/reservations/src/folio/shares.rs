@@ -16,7 +16,7 @@ pub(super) fn of_night(line: &FolioLine, stays: &[&Stay], currency: Currency) ->
         let last = stays.iter().max_by_key(|stay| stay.check_out());
         return vec![FolioLine { stay: last.map(|stay| stay.number), ..line.clone() }];
     }
-    let is_room = matches!(line.item, FolioItem::RoomNight { .. });
+    let is_room = line.item.is_room_night();
     let prices = nights.iter().map(|(stay, price)| (Some(stay.number), if is_room { *price } else { 0 }));
     let weights = |tax: &TaxAmount| {
         let taxed = |stay: &Stay| {
@@ -42,10 +42,9 @@ pub(super) fn in_proportion(
     let increment = currency.rounding_increment();
     let mut lines = divide(line, shares.iter().map(|(stay, _)| (*stay, 0)), |_| weights.clone(), currency);
     // A fee keeps taxes that are no multiple of the increment, and each line must still be payable.
-    lines
-        .iter_mut()
-        .zip(allocate(line.amount, &weights, increment))
-        .for_each(|(line, amount)| line.amount = amount);
+    for (own, amount) in lines.iter_mut().zip(allocate(line.amount, &weights, increment)) {
+        own.amount = amount;
+    }
     fit_bases(&mut lines, line);
     lines
 }

@@ -58,9 +58,7 @@ fn split(reservation: &mut Reservation, index: usize, stays: &[u16]) {
     }
     let number = reservation.next_part_number();
     reservation.parts.push(BookedPart { number, taxes, taxes_at_hotel, ..reservation.parts[index].clone() });
-    reservation
-        .stays
-        .iter_mut()
-        .filter(|stay| stays.contains(&stay.number))
-        .for_each(|stay| stay.part_number = number);
+    for stay in reservation.stays.iter_mut().filter(|stay| stays.contains(&stay.number)) {
+        stay.part_number = number;
+    }
 }

@@ -7,6 +7,7 @@ use contracts::reservations::{FolioItem, FolioLine, Payer, Reduction, Reservatio
 use domain::Currency;
 use domain::pricing::allocate;
 
+use super::remainders::add_taxes;
 use super::{Posting, shares};
 
 /// The amount of a part that discounts have left, and the amount and the base of each of its taxes.
@@ -87,9 +88,7 @@ fn divide(share: &Reduction, first: &mut Rest, second: &mut Rest, currency: Curr
 impl Rest {
     fn reduce(&mut self, amount: i64, taxes: Vec<(i64, i64)>) -> Reduction {
         self.amount -= amount;
-        for (own, (tax, base)) in self.taxes.iter_mut().zip(&taxes) {
-            *own = (own.0 + tax, own.1 + base);
-        }
+        add_taxes(&mut self.taxes, &taxes);
         Reduction { line: self.number, amount: -amount, taxes, persons: 0 }
     }
 }

@@ -8,10 +8,10 @@ use contracts::users::NAME_CHARS_MAX;
 use domain::text::is_blank;
 use domain::{GuestId, HotelId};
 
-use super::{find, new_record, put};
+use super::{find, new_record, put_and_publish};
+use crate::Turn;
 use crate::frame::{access, clock};
 use crate::records::HOTELS;
-use crate::{Turn, events};
 
 #[group::handler]
 fn create(turn: &mut Turn<'_>, request: CreateGuest) -> Result<GuestRecord, Refusal> {
@@ -82,11 +82,5 @@ fn check_name(details: &ContactDetails) -> Result<(), Refusal> {
 }
 
 fn save(turn: &mut Turn<'_>, record: GuestRecord) -> GuestRecord {
-    let now = clock::now(turn, record.hotel);
-    let mut events = Vec::new();
-    let record = put(turn, GuestRecord { is_edited: true, ..record }, now, &mut events);
-    if !events.is_empty() {
-        events::publish(turn, record.hotel, now, events);
-    }
-    record
+    put_and_publish(turn, GuestRecord { is_edited: true, ..record })
 }

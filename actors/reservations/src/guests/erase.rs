@@ -5,7 +5,7 @@ use contracts::reservations::{ContactDetails, EraseGuestRecord, ErasureCause, Gu
 use domain::{GuestId, HotelId};
 use protocol::{Personal, Timestamp};
 
-use super::{delete, find, has_reservation, put};
+use super::{delete, find, has_reservation, put_and_publish};
 use crate::frame::clock;
 use crate::{Turn, events};
 
@@ -33,11 +33,7 @@ fn erase_record(turn: &mut Turn<'_>, request: &EraseGuestRecord) {
     } else if let Some(address) = address {
         record.details.email.take_if(|_| is_meant);
         record.aliases.retain(|alias| alias.guest.address() != Some(address));
-        let mut events = Vec::new();
-        put(turn, record, now, &mut events);
-        if !events.is_empty() {
-            events::publish(turn, hotel, now, events);
-        }
+        put_and_publish(turn, record);
         turn.request_vacuum(cause.urgency());
     }
 }

@@ -6,10 +6,9 @@ use contracts::events::Change;
 use contracts::reservations::{GuestRecord, InvalidField, Reservation};
 use protocol::Timestamp;
 
-use super::{find, matching, put};
-use crate::frame::clock;
+use super::{find, matching, put_and_publish};
+use crate::Turn;
 use crate::guests::trees::GUESTS;
-use crate::{Turn, events};
 
 /// Adds a record whose id is new.
 pub(crate) fn insert(turn: &mut Turn<'_>, record: GuestRecord) -> Result<(), InvalidField> {
@@ -18,10 +17,7 @@ pub(crate) fn insert(turn: &mut Turn<'_>, record: GuestRecord) -> Result<(), Inv
     if !record.merged.iter().all(|id| ids.insert(*id) && find(turn, hotel, *id).is_none()) {
         return Err(InvalidField::RecordConflict);
     }
-    let now = clock::now(turn, hotel);
-    let mut events = Vec::new();
-    put(turn, GuestRecord { version: 0, ..record }, now, &mut events);
-    events::publish(turn, hotel, now, events);
+    put_and_publish(turn, GuestRecord { version: 0, ..record });
     Ok(())
 }
 

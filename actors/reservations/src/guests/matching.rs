@@ -162,14 +162,9 @@ fn after_change(
         // Staff are correcting the email address or phone number. Clear the old value, so that the new one
         // fills the field.
         let own = record.details.guest();
-        record
-            .details
-            .email
-            .take_if(|_| own.has_email_of(old) && new.email.is_some() && old.email != new.email);
-        record
-            .details
-            .phone
-            .take_if(|_| own.has_phone_of(old) && new.phone.is_some() && old.phone != new.phone);
+        let ContactDetails { email, phone, .. } = &mut record.details;
+        email.take_if(|_| own.has_email_of(old) && new.email.is_some() && old.email != new.email);
+        phone.take_if(|_| own.has_phone_of(old) && new.phone.is_some() && old.phone != new.phone);
         return Some(record);
     }
     if is_same_guest { Some(record) } else { other() }

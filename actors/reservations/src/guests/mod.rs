@@ -18,6 +18,7 @@ use protocol::Timestamp;
 
 use self::search_terms::Term;
 use crate::Turn;
+use crate::frame::clock;
 use crate::guests::trees::{GUEST_RESERVATIONS, GUEST_TERMS, GUESTS, MERGED_GUESTS, REMOVED_GUESTS};
 
 /// The maximum number of records with the same email address or phone number that a turn reads.
@@ -81,6 +82,17 @@ pub(crate) fn put(
     record
 }
 
+/// [`put`], for a change that has no other events. It publishes the record's, if there is one.
+fn put_and_publish(turn: &mut Turn<'_>, record: GuestRecord) -> GuestRecord {
+    let now = clock::now(turn, record.hotel);
+    let mut changes = Vec::new();
+    let record = put(turn, record, now, &mut changes);
+    if !changes.is_empty() {
+        crate::events::publish(turn, record.hotel, now, changes);
+    }
+    record
+}
+
 /// Removes a record, and adds its event to `events`. The caller detaches its reservations, or moves them to `merged_into`.
 pub(crate) fn delete(
     turn: &mut Turn<'_>,
@@ -96,8 +108,6 @@ pub(crate) fn delete(
 }
 
 fn event(kind: EventType, record: &GuestRecord, merged_into: Option<GuestId>) -> Change {
-    let guest = record.id;
-    let hotel = record.hotel;
-    let version = record.version;
+    let GuestRecord { id: guest, hotel, version, .. } = *record;
     Change { kind, object: EventObject::Guest { guest, hotel, version, merged_into } }
 }

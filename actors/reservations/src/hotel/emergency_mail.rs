@@ -3,7 +3,7 @@
 //! Each version of a hotel sets its own timer, and the timers of earlier versions do nothing. A changed time or time zone therefore
 //! applies at once, and no day gets a second mail from an old timer.
 
-use contracts::events::{RecordSecurityEntry, SecurityKind};
+use contracts::events::SecurityKind;
 use contracts::reservations::Refusal;
 use contracts::scope;
 use domain::{Hotel, HotelId};
@@ -22,8 +22,7 @@ pub(super) fn check_change(turn: &mut Turn<'_>, old: Option<&Hotel>, new: &Hotel
     if new.emergency_list_time.is_some() {
         access::require(turn.caller(), new.id, scope::RESERVATIONS_READ)?;
     }
-    let entry = RecordSecurityEntry::new(SecurityKind::EmergencyMailChanged, turn.caller(), turn.now());
-    turn.audit(new.id.0, RecordSecurityEntry { hotel: Some(new.id), ..entry });
+    turn.audit(new.id.0, super::security_entry(turn, SecurityKind::EmergencyMailChanged, new.id));
     Ok(())
 }
 

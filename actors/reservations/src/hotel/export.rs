@@ -1,6 +1,6 @@
 //! Authorises and logs an export of a hotel's data.
 
-use contracts::events::{RecordSecurityEntry, SecurityKind};
+use contracts::events::SecurityKind;
 use contracts::reservations::{BeginExport, Refusal};
 use contracts::scope;
 
@@ -16,7 +16,6 @@ fn begin(turn: &mut Turn<'_>, request: &BeginExport) -> Result<(), Refusal> {
     }
     let needed = if request.is_books { scope::BOOKS_READ } else { scope::EXPORTS_READ };
     access::require(turn.caller(), hotel, needed)?;
-    let entry = RecordSecurityEntry::new(SecurityKind::HotelExported, turn.caller(), turn.now());
-    turn.audit(hotel.0, RecordSecurityEntry { hotel: Some(hotel), ..entry });
+    turn.audit(hotel.0, super::security_entry(turn, SecurityKind::HotelExported, hotel));
     Ok(())
 }

@@ -124,8 +124,7 @@ pub(crate) fn count(turn: &mut Turn<'_>, id: HotelId, wording: Wording, email: &
         is_last |= counted.len() + 1 == *max;
     }
     // No writes above this line, no refusals below it.
-    let entry = RecordSecurityEntry::new(SecurityKind::ManyMailsSent, turn.caller(), turn.now());
-    let entry = RecordSecurityEntry { hotel: Some(id), ..entry };
+    let entry = super::security_entry(turn, SecurityKind::ManyMailsSent, id);
     if is_logged && is_new {
         turn.audit(id.0, entry.clone());
     }

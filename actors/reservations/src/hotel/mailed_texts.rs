@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use contracts::events::{RecordSecurityEntry, SecurityKind};
+use contracts::events::SecurityKind;
 use contracts::users::{ManagerAlert, NotifyManagers};
 use domain::{Hotel, StayMail};
 
@@ -27,8 +27,7 @@ pub(super) fn audit(turn: &mut Turn<'_>, old: &Hotel, new: &Hotel) {
     // Until its first booking a hotel is being set up: it completes its details freely, and nobody is mailed.
     let has_guests = !turn.scan(&BY_CHANGE, &(new.id,), 1).is_empty();
     if is_redirected || has_guests {
-        let entry = RecordSecurityEntry::new(SecurityKind::GuestTextsChanged, turn.caller(), turn.now());
-        turn.audit(new.id.0, RecordSecurityEntry { hotel: Some(new.id), ..entry });
+        turn.audit(new.id.0, super::security_entry(turn, SecurityKind::GuestTextsChanged, new.id));
     }
     if has_guests {
         let alert = ManagerAlert::GuestTextsChanged;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use contracts::events::{RecordSecurityEntry, SecurityKind};
+use contracts::events::SecurityKind;
 use contracts::reservations::{
     AddRoomType, IMPORT_MAX, ImportHotels, Imported, InvalidField, ManagedHotel, Precondition, Refusal,
 };
@@ -21,7 +21,7 @@ use crate::inventory::calendar::rows_from;
 use crate::inventory::chunk::night_at;
 use crate::inventory::trees::CALENDAR;
 use crate::records::timer::Timer;
-use crate::records::{HOTELS, HotelRow, ROOM_TYPES, RoomTypeFacts, TAX_CHANGES, TaxChange};
+use crate::records::{COMPANY_CODES, HOTELS, HotelRow, ROOM_TYPES, RoomTypeFacts, TAX_CHANGES, TaxChange};
 use crate::{Turn, events};
 
 #[group::handler]
@@ -47,8 +47,7 @@ fn import(turn: &mut Turn<'_>, request: ImportHotels) -> Result<Imported, Refusa
 
 pub(crate) fn put(turn: &mut Turn<'_>, hotel: Hotel, expect: Precondition) -> Result<ManagedHotel, Refusal> {
     access::require(turn.caller(), hotel.id, scope::HOTEL_WRITE)?;
-    let found = turn.get(&HOTELS, &hotel.id);
-    match (expect, &found) {
+    match (expect, turn.get(&HOTELS, &hotel.id)) {
         (Precondition::Absent, Some(_)) => return Err(Refusal::ReferenceTaken),
         (Precondition::Version(_), None) => return Err(Refusal::NoSuchHotel),
         (Precondition::Version(version), Some(row)) if version != row.version => {
@@ -63,9 +62,7 @@ pub(crate) fn put(turn: &mut Turn<'_>, hotel: Hotel, expect: Precondition) -> Re
 fn add_room_type(turn: &mut Turn<'_>, request: AddRoomType) -> Result<ManagedHotel, Refusal> {
     let AddRoomType { hotel, mut room_type, expect } = request;
     let row = turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?;
-    if expect.is_some_and(|version| version != row.version) {
-        return Err(Refusal::Changed);
-    }
+    access::require_version(row.version, expect)?;
     let mut hotel = row.hotel;
     check_unique(&room_type, &hotel)?;
     let used: BTreeSet<_> = hotel.room_types.iter().map(|known| known.id).collect();
@@ -97,8 +94,7 @@ fn check_bank_details(turn: &mut Turn<'_>, old: Option<&Hotel>, new: &Hotel) -> 
         if old.is_some() {
             access::require(turn.caller(), new.id, scope::BANK_DETAILS_WRITE)?;
         }
-        let entry = RecordSecurityEntry::new(SecurityKind::BankDetailsChanged, turn.caller(), turn.now());
-        turn.audit(new.id.0, RecordSecurityEntry { hotel: Some(new.id), ..entry });
+        turn.audit(new.id.0, super::security_entry(turn, SecurityKind::BankDetailsChanged, new.id));
     }
     Ok(())
 }
@@ -117,8 +113,7 @@ fn log_acknowledgements(turn: &mut Turn<'_>, old: Option<&Hotel>, new: &Hotel) {
             hotel.uses_uncertified(feature) && hotel.acknowledged_uncertified.contains(&feature)
         };
         if applies(new) && !old.is_some_and(|old| old.country == new.country && applies(old)) {
-            let entry = RecordSecurityEntry::new(kind, turn.caller(), turn.now());
-            turn.emit(new.id.0, RecordSecurityEntry { hotel: Some(new.id), ..entry });
+            turn.emit(new.id.0, super::security_entry(turn, kind, new.id));
         }
     }
 }
@@ -132,9 +127,10 @@ enum Upserted {
 fn upsert(turn: &mut Turn<'_>, mut hotel: Hotel) -> Result<(HotelRow, Upserted), Refusal> {
     access::require(turn.caller(), hotel.id, scope::HOTEL_WRITE)?;
     check_ids(turn, &hotel)?;
-    let found = turn.get(&HOTELS, &hotel.id);
+    let stored = turn.get(&HOTELS, &hotel.id);
+    let before = stored.as_ref().map(|row| &row.hotel);
     let mut removed = Removed::default();
-    if let Some(row) = &found {
+    if let Some(row) = &stored {
         discontinue::discontinue_missing(&mut hotel, &row.hotel);
         removed = discontinue::remove_oldest(turn, &mut hotel);
         if row.hotel == hotel {
@@ -142,39 +138,35 @@ fn upsert(turn: &mut Turn<'_>, mut hotel: Hotel) -> Result<(HotelRow, Upserted),
         }
         currency::check_change(turn, &row.hotel, &hotel)?;
     }
-    check_bank_details(turn, found.as_ref().map(|row| &row.hotel), &hotel)?;
-    super::emergency_mail::check_change(turn, found.as_ref().map(|row| &row.hotel), &hotel)?;
-    check_on_sale(&hotel)?;
+    check_bank_details(turn, before, &hotel)?;
+    super::emergency_mail::check_change(turn, before, &hotel)?;
+    check_on_sale(&hotel).map_err(Refusal::Invalid)?;
     check_tourist_taxes(&hotel)?;
     // Guests enter promotion codes and company codes in the same field, so they must not collide.
-    if hotel
-        .promotions
-        .iter()
-        .any(|one| turn.has(&crate::records::COMPANY_CODES, &(hotel.id, one.code.clone())))
-    {
+    if hotel.promotions.iter().any(|one| turn.has(&COMPANY_CODES, &(hotel.id, one.code.clone()))) {
         return Err(contracts::reservations::CompanyRefusal::CodeTaken.into());
     }
     for room_type in &hotel.room_types {
         check_inventory(turn, &hotel, room_type)?;
     }
     // No writes above this line, no refusals below it.
-    log_acknowledgements(turn, found.as_ref().map(|row| &row.hotel), &hotel);
-    if let Some(row) = &found {
-        super::mailed_texts::audit(turn, &row.hotel, &hotel);
-        crate::frame::settings_log::audit_settings(turn, &row.hotel, &hotel);
-        crate::books::restart::before_hotel_changes(turn, &row.hotel, &hotel);
+    log_acknowledgements(turn, before, &hotel);
+    if let Some(before) = before {
+        super::mailed_texts::audit(turn, before, &hotel);
+        crate::frame::settings_log::audit_settings(turn, before, &hotel);
+        crate::books::restart::before_hotel_changes(turn, before, &hotel);
     }
     for room_type in hotel.room_types.iter().chain(&removed.room_types) {
         keep_oversold_nights(turn, &hotel, room_type);
         turn.put(&ROOM_TYPES, &room_type.id, &facts(&hotel, room_type));
     }
     discontinue::remove_prices(turn, hotel.id, &removed);
-    let version = found.as_ref().map_or(1, |row| row.version + 1);
-    if found.as_ref().is_some_and(|row| hotel.changes_taxes_of(&row.hotel)) {
+    let version = stored.as_ref().map_or(1, |row| row.version + 1);
+    if before.is_some_and(|before| hotel.changes_taxes_of(before)) {
         begin_tax_change(turn, &hotel, version);
     }
     let row = write(turn, hotel, version);
-    Ok((row, if found.is_some() { Upserted::Updated } else { Upserted::Created }))
+    Ok((row, if stored.is_some() { Upserted::Updated } else { Upserted::Created }))
 }
 
 /// Has a timer go through the reservations that can have open nights. It replaces any that is still at work.
@@ -277,30 +269,28 @@ fn has_valid_terms(plan: &RatePlan) -> bool {
 }
 
 /// Limits the entries on sale, and keeps their names unique. Entries that are off sale are not limited.
-fn check_on_sale(hotel: &Hotel) -> Result<(), Refusal> {
+fn check_on_sale(hotel: &Hotel) -> Result<(), InvalidField> {
     let on_sale: Vec<_> = hotel.room_types.iter().filter(|room_type| room_type.active).collect();
     if on_sale.len() > Hotel::ROOM_TYPES_MAX {
-        return Err(Refusal::Invalid(InvalidField::TooManyRoomTypes { max: Hotel::ROOM_TYPES_MAX as u32 }));
+        return Err(InvalidField::TooManyRoomTypes { max: Hotel::ROOM_TYPES_MAX as u32 });
     }
     if !unique(on_sale.iter().map(|room_type| &room_type.name)) {
-        return Err(Refusal::Invalid(InvalidField::RoomTypeNames));
+        return Err(InvalidField::RoomTypeNames);
     }
     if !unique(hotel.room_types.iter().filter_map(|room_type| room_type.reference.as_ref())) {
-        return Err(Refusal::Invalid(InvalidField::RoomTypeReferences));
+        return Err(InvalidField::RoomTypeReferences);
     }
     for room_type in &hotel.room_types {
         let plans = &room_type.rate_plans;
         let on_sale: Vec<_> = plans.iter().filter(|plan| plan.active).collect();
         if on_sale.len() > RoomType::RATE_PLANS_MAX {
-            return Err(Refusal::Invalid(InvalidField::TooManyRatePlans {
-                max: RoomType::RATE_PLANS_MAX as u32,
-            }));
+            return Err(InvalidField::TooManyRatePlans { max: RoomType::RATE_PLANS_MAX as u32 });
         }
         if !unique(on_sale.iter().map(|plan| &plan.name)) {
-            return Err(Refusal::Invalid(InvalidField::RatePlanNames));
+            return Err(InvalidField::RatePlanNames);
         }
         if !unique(plans.iter().filter_map(|plan| plan.reference.as_ref())) {
-            return Err(Refusal::Invalid(InvalidField::RatePlanReferences));
+            return Err(InvalidField::RatePlanReferences);
         }
     }
     Ok(())

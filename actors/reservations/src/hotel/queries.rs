@@ -80,11 +80,8 @@ fn list_summaries(view: &View<'_>, caller: &Principal, request: &ListHotelSummar
         request.updated_since.is_none_or(|since| updated_at >= since).then_some(summary)
     };
     if contracts::names_all_hotels(caller) {
-        return view
-            .scan_after(&HOTELS, &(), &after, false)
-            .filter_map(|(_, row)| summary(row))
-            .take(limit)
-            .collect();
+        let rows = view.scan_after(&HOTELS, &(), &after, false);
+        return rows.filter_map(|(_, row)| summary(row)).take(limit).collect();
     }
     let own: std::collections::BTreeSet<HotelId> =
         contracts::staff_roles(caller).map(|(hotel, _)| hotel).filter(|hotel| *hotel > after).collect();

@@ -3,8 +3,9 @@
 
 use contracts::reservations::{
     AccountEntry, AccountItem, COMPANY_INVOICE_LINES_MAX, CompanyInvoiced, CompanyRefusal, FolioLine,
-    INVOICED_BOOKINGS_MAX, Invoice, InvoiceCompany, InvoiceContent, InvoiceLine, InvoiceStatus,
-    InvoiceSubject, InvoicedBooking, InvoicedGuests, Recipient, RecordCompanyPayment, Refusal, Reservation,
+    INVOICED_BOOKINGS_MAX, Invoice, InvoiceCompany, InvoiceContent, InvoiceForm, InvoiceLine, InvoiceStatus,
+    InvoiceSubject, InvoicedBooking, InvoicedGuests, Payer, Recipient, RecordCompanyPayment, Refusal,
+    Reservation,
 };
 use contracts::scope;
 use domain::text::is_blank;
@@ -66,10 +67,11 @@ fn record_payment(turn: &mut Turn<'_>, request: RecordCompanyPayment) -> Result<
         }
     }
     if !hotel.invoicing.disabled || request.amount < 0 || unbilled <= 0 {
-        return payments::record(turn, request);
+        return payments::record(turn, request, None);
     }
     // A refusal drops these writes.
-    let mut payment = payments::record(turn, RecordCompanyPayment { refuses_excess: false, ..request })?;
+    let mut payment =
+        payments::record(turn, RecordCompanyPayment { refuses_excess: false, ..request }, None)?;
     if payment.open() < 0 && chain::require_numbers(turn, &hotel).is_ok() {
         invoice_company(turn, &bill)?;
         payment = ledger.entry(turn, payment.number)?;
@@ -144,7 +146,7 @@ fn invoice_company(turn: &mut Turn<'_>, request: &InvoiceCompany) -> Result<Invo
         previous_hash: [0; 32],
         bookings,
         has_more,
-        form: contracts::reservations::InvoiceForm::Written,
+        form: InvoiceForm::Written,
         is_bill: hotel.invoicing.disabled || hotel.vat_id.is_none(),
     };
     let recipient =
@@ -180,11 +182,9 @@ pub(super) fn issue_credit_note(
     require(turn.caller(), invoice.content.hotel, scope::BILLING_WRITE)?;
     let (hotel, ledger) = payments::open(turn, invoice.content.hotel, company)?;
     let entry = entry_of(turn, invoice.content.id);
-    let InvoiceStatus { invoice, credit_note, .. } = {
-        let present = status(invoice, entry.as_ref());
-        require_version(present.version(), expect)?;
-        present
-    };
+    let present = status(invoice, entry.as_ref());
+    require_version(present.version(), expect)?;
+    let InvoiceStatus { invoice, credit_note, .. } = present;
     if invoice.content.cancels.is_some() {
         return Err(Refusal::IsCreditNote);
     }
@@ -239,12 +239,7 @@ pub(super) fn mark_cancelled(
 /// A company's invoice or credit note, with the state of its account entry.
 pub(super) fn status(invoice: Invoice, entry: Option<&AccountEntry>) -> InvoiceStatus {
     InvoiceStatus {
-        payer: invoice
-            .content
-            .subject
-            .company()
-            .map(contracts::reservations::Payer::Company)
-            .unwrap_or_default(),
+        payer: invoice.content.subject.company().map(Payer::Company).unwrap_or_default(),
         updated_at: entry.map_or(invoice.content.issued_at, |entry| entry.updated_at),
         invoice,
         folio_lines: Vec::new(),
@@ -323,11 +318,9 @@ fn text_bytes(guests: &InvoicedGuests, lines: &[InvoiceLine]) -> usize {
 fn guests(reservation: &Reservation, charges: &[&FolioLine]) -> InvoicedGuests {
     let mut names: Vec<String> = Vec::new();
     for charge in charges {
-        let stay = reservation.all_stays().find(|(stay, _)| Some(stay.number) == charge.stay);
-        let name =
-            stay.and_then(|(stay, _)| stay.guest_name.as_ref()).unwrap_or(&reservation.booker.guest.name);
-        if !names.contains(name) {
-            names.push(name.clone());
+        let name = reservation.name_of_payer(charge.stay.map_or(Payer::Booker, Payer::Guest));
+        if names.iter().all(|known| known != name) {
+            names.push(name.to_owned());
         }
     }
     InvoicedGuests { names, reference: reservation.booker.reference.clone() }

@@ -111,21 +111,9 @@ fn mark(reservation: &mut Reservation, invoice: &Invoice) -> Result<(), InvalidF
             return Err(InvalidField::TooManyInvoices { max: INVOICES_MAX as u32 });
         }
         (None, None) => reservation.billing.invoices.push(Invoiced {
-            invoice: content.reference(),
-            lines: Vec::new(),
-            total: content.total,
-            due: 0,
-            is_on_account: false,
-            paid_by: Vec::new(),
-            payments_before: 0,
-            credit_note: None,
-            form: content.form,
             is_anonymised: invoice.recipient.is_none(),
             is_imported: true,
-            updated_at: Default::default(),
-            mailed_at: None,
-            credit_note_mailed_at: None,
-            is_bill: content.is_bill,
+            ..super::invoiced(content)
         }),
     }
     Ok(())

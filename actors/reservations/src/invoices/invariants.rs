@@ -41,12 +41,8 @@ pub(crate) fn documents_form_a_chain(view: &View<'_>) -> Vec<String> {
         }
     }
     let end = |last: LastInvoice| {
-        (
-            last.sequence,
-            last.hash,
-            [last.real, last.test, last.real_bill, last.test_bill]
-                .map(|number| number.map(|number| number.position)),
-        )
+        let numbers = [last.real, last.test, last.real_bill, last.test_bill];
+        (last.sequence, last.hash, numbers.map(|number| number.map(|number| number.position)))
     };
     for (hotel, last) in view.all(&LAST_INVOICE) {
         if ends.remove(&hotel).map(end) != Some(end(last)) {

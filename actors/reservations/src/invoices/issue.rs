@@ -139,21 +139,13 @@ pub(super) fn write_invoice(
     let mailed_at = super::addressee::mail(turn, reservation, payer, &invoice);
     reservation.billing.withheld_invoices.retain(|one| one.payer != payer);
     reservation.billing.invoices.push(Invoiced {
-        invoice: invoice.content.reference(),
         lines: numbers,
-        total,
         due: total - paid,
         paid_by,
         is_on_account: days > 0,
         payments_before: reservation.billing.payments.len() as u32,
-        credit_note: None,
-        form,
-        is_anonymised: false,
-        is_imported: false,
-        updated_at: Default::default(),
         mailed_at,
-        credit_note_mailed_at: None,
-        is_bill,
+        ..super::invoiced(&invoice.content)
     });
     Ok(invoice)
 }
@@ -172,15 +164,11 @@ fn issue_credit_note(turn: &mut Turn<'_>, request: &IssueCreditNote) -> Result<I
         found => found?,
     };
     require_version(status(invoice.clone(), &reservation).version(), request.expect)?;
-    let index =
-        reservation.billing.invoices.iter().position(|invoiced| invoiced.invoice.id == request.invoice);
-    let index = index.ok_or(Refusal::IsCreditNote)?;
+    let invoiced =
+        reservation.billing.invoices.iter().find(|invoiced| invoiced.invoice.id == request.invoice);
+    let credit_note = invoiced.ok_or(Refusal::IsCreditNote)?.credit_note.as_ref();
     // A retry, because the first reply was lost.
-    if let Some(note) = reservation.billing.invoices[index]
-        .credit_note
-        .as_ref()
-        .and_then(|note| turn.get(&INVOICES, &note.id))
-    {
+    if let Some(note) = credit_note.and_then(|note| turn.get(&INVOICES, &note.id)) {
         return Ok(status(note, &reservation));
     }
     let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
@@ -244,10 +232,10 @@ pub(super) fn write_credit_note(
     };
     let note = chain::append(turn, hotel, content, recipient);
     let payer = reservation.payer_of_invoice(&reservation.billing.invoices[index]);
-    reservation.billing.invoices[index].credit_note_mailed_at =
-        super::addressee::mail(turn, reservation, payer, &note);
-    reservation.billing.invoices[index].credit_note = Some(note.content.reference());
-    if reservation.billing.invoices[index].is_on_account {
+    let mailed_at = super::addressee::mail(turn, reservation, payer, &note);
+    let invoiced = &mut reservation.billing.invoices[index];
+    (invoiced.credit_note, invoiced.credit_note_mailed_at) = (Some(note.content.reference()), mailed_at);
+    if invoiced.is_on_account {
         // The guest owes this amount again, but collection is delayed because a corrected invoice usually
         // follows at once.
         collect::wait(turn, reservation.id);
@@ -309,9 +297,7 @@ fn charges<'a>(
     open.retain(|(_, line)| line.payer == payer);
     if let Some(wanted) = wanted {
         // A line with an amount of 0 appears on no invoice, but naming it is not an error.
-        let is_free = |number: u32| {
-            (1..).zip(&reservation.folio.lines).any(|(own, line)| own == number && line.amount == 0)
-        };
+        let is_free = |number: u32| reservation.folio.line(number).is_some_and(|line| line.amount == 0);
         if let Some(number) =
             wanted.iter().find(|number| !is_free(**number) && open.iter().all(|(own, _)| own != *number))
         {

@@ -23,7 +23,7 @@ mod rounding;
 pub(crate) mod trees;
 pub(crate) mod xml;
 
-use contracts::reservations::{Invoice, InvoiceStatus, Reservation};
+use contracts::reservations::{Invoice, InvoiceContent, InvoiceStatus, Invoiced, Reservation};
 
 pub(crate) fn status(invoice: Invoice, reservation: &Reservation) -> InvoiceStatus {
     let id = invoice.content.id;
@@ -37,5 +37,26 @@ pub(crate) fn status(invoice: Invoice, reservation: &Reservation) -> InvoiceStat
         folio_lines: invoiced.map(|invoiced| invoiced.lines.clone()).unwrap_or_default(),
         open: open.map_or(0, |(_, open)| open),
         credit_note: invoiced.filter(|_| original == id).and_then(|invoiced| invoiced.credit_note.clone()),
+    }
+}
+
+/// A reservation's record of an invoice, as far as the document determines it.
+fn invoiced(content: &InvoiceContent) -> Invoiced {
+    Invoiced {
+        invoice: content.reference(),
+        lines: Vec::new(),
+        total: content.total,
+        due: 0,
+        is_on_account: false,
+        paid_by: Vec::new(),
+        payments_before: 0,
+        credit_note: None,
+        form: content.form,
+        is_anonymised: false,
+        is_imported: false,
+        updated_at: Default::default(),
+        mailed_at: None,
+        credit_note_mailed_at: None,
+        is_bill: content.is_bill,
     }
 }

@@ -150,5 +150,5 @@ fn invoiced(view: &View<'_>, caller: &Principal, id: domain::ReservationId) -> R
             .iter()
             .any(|scope| access::may_reach(caller, found, scope))
     };
-    view.get(&crate::records::RESERVATIONS, &id).filter(may_see).ok_or(Refusal::NoSuchReservation)
+    view.get(&RESERVATIONS, &id).filter(may_see).ok_or(Refusal::NoSuchReservation)
 }

@@ -12,16 +12,11 @@ use crate::records::RESERVATIONS;
 pub(super) fn enter(turn: &mut Turn<'_>, content: &InvoiceContent, entering: Entering) {
     let mut figures = Figures::default();
     let sign = if content.cancels.is_some() { -1 } else { 1 };
+    let posting = |account, rate| Measure::Posting { subject: Subject::Rounding, account, rate };
     for vat in &content.vat {
         let tax = LedgerAccount::Tax { tax: TaxKey::new(TaxKind::Vat, "", &vat.name) };
-        figures.add(
-            Measure::Posting { subject: Subject::Rounding, account: LedgerAccount::Rounding, rate: None },
-            sign * vat.difference,
-        );
-        figures.add(
-            Measure::Posting { subject: Subject::Rounding, account: tax, rate: vat.rate },
-            -sign * vat.difference,
-        );
+        figures.add(posting(LedgerAccount::Rounding, None), sign * vat.difference);
+        figures.add(posting(tax, vat.rate), -sign * vat.difference);
     }
     if figures.is_empty() {
         return;

@@ -66,10 +66,8 @@ pub(super) fn of(invoice: &Invoice) -> String {
 fn amount_notes(content: &InvoiceContent, locale: Locale) -> Vec<String> {
     let taxed = content.vat.iter().filter(|vat| vat.rate.is_some());
     let paid = content.payments.iter().map(|one| {
-        (
-            [text!(locale, "payment"), one.date.to_string(), method_text(locale, one.method)].join(" · "),
-            one.amount,
-        )
+        let label = [text!(locale, "payment"), one.date.to_string(), method_text(locale, one.method)];
+        (label.join(" · "), one.amount)
     });
     let written_off =
         (content.written_off > 0).then(|| (text!(locale, "folio-write-off"), content.written_off));

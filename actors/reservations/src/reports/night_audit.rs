@@ -15,8 +15,10 @@ use crate::booking::lists::day_list::Reader;
 use crate::booking::lists::{day_list, deadlines, missing_invoices};
 use crate::hotel::queries::{business_date, hotel};
 use crate::inventory::calendar::Calendar;
+use crate::invoices::trees::{OUTDATED_INVOICES, STAYS_IN_DOUBT};
 use crate::reports::trees::{
-    DISPUTED, OPEN_BALANCES, OWED_TO_GUESTS, PORTAL_QUESTIONS, UNEXPLAINED_REFUNDS, VIRTUAL_CARDS,
+    DISPUTED, EXPOSED_KEYS, OPEN_BALANCES, OWED_TO_GUESTS, PORTAL_QUESTIONS, UNEXPLAINED_REFUNDS,
+    UNSENT_MAILS, VIRTUAL_CARDS,
 };
 use crate::rooms::stay_index::{ANY_DATE, with_status};
 use crate::rooms::trees::numbered_types;
@@ -84,7 +86,7 @@ fn tasks_of_stays(
     }
     let prefix = (hotel.id,);
     // The list of overdue arrivals leaves out old stays, but these have no invoice until staff decides.
-    let in_doubt = view.scan(&crate::invoices::trees::STAYS_IN_DOUBT, &prefix).until(&(hotel.id, today));
+    let in_doubt = view.scan(&STAYS_IN_DOUBT, &prefix).until(&(hotel.id, today));
     tasks.extend(in_doubt.map(|((.., id, stay), ())| (AuditTask::OverdueArrival, id, Some(stay))));
     let soon = today..=today.plus_days(1);
     let numbered = numbered_types(view, hotel.id);
@@ -117,19 +119,15 @@ fn audit(view: &View<'_>, hotel: &Hotel, reader: &mut Reader<'_>) -> NightAudit 
         (AuditTask::OpenBalance, &OPEN_BALANCES),
         (AuditTask::UnexplainedRefund, &UNEXPLAINED_REFUNDS),
         (AuditTask::PortalAmount, &PORTAL_QUESTIONS),
+        (AuditTask::OwedToGuest, &OWED_TO_GUESTS),
+        (AuditTask::OutdatedInvoice, &OUTDATED_INVOICES),
+        (AuditTask::Dispute, &DISPUTED),
+        (AuditTask::UnsentMail, &UNSENT_MAILS),
     ] {
         tasks.extend(view.scan_back(index, &prefix).map(|((_, id), ())| (task, id, None)));
     }
-    tasks.extend(view.scan(&OWED_TO_GUESTS, &prefix).map(|((_, id), ())| (AuditTask::OwedToGuest, id, None)));
-    let outdated = view.scan(&crate::invoices::trees::OUTDATED_INVOICES, &prefix);
-    tasks.extend(outdated.map(|((_, id), ())| (AuditTask::OutdatedInvoice, id, None)));
-    tasks.extend(view.scan(&DISPUTED, &prefix).map(|((_, id), ())| (AuditTask::Dispute, id, None)));
-    let unsent = view.scan(&crate::reports::trees::UNSENT_MAILS, &prefix);
-    tasks.extend(unsent.map(|((_, id), ())| (AuditTask::UnsentMail, id, None)));
     let keys_changed_at = view.get(&crate::records::HOTELS, &hotel.id).map(|row| row.keys_changed_at);
-    let exposed = view
-        .scan_back(&crate::reports::trees::EXPOSED_KEYS, &prefix)
-        .take_while(|((_, until, _), _)| *until >= today);
+    let exposed = view.scan_back(&EXPOSED_KEYS, &prefix).take_while(|((_, until, _), _)| *until >= today);
     let exposed = exposed.filter(|(_, sent_at)| Some(*sent_at) >= keys_changed_at);
     tasks.extend(exposed.map(|((.., id), _)| (AuditTask::KeysExposed, id, None)));
     let uninvoiced = missing_invoices::overdue(view, hotel, None, usize::MAX);
@@ -144,24 +142,19 @@ fn audit(view: &View<'_>, hotel: &Hotel, reader: &mut Reader<'_>) -> NightAudit 
     let fed = crate::feeds::rooms_with_feeds(view, hotel.id);
     for room_type in &hotel.room_types {
         let calendar = Calendar::of_view(view, room_type.id, nights.from, nights.to);
-        let of_night = |night| Overbooking {
-            night,
-            room_type: room_type.id,
+        for night in nights.each() {
             // A closure may not be a booking, so it is reported as a feed task instead.
-            rooms: calendar.excess(night, room_type.rooms).saturating_sub(crate::feeds::closed_rooms(
-                &fed,
-                room_type.id,
-                night,
-            )),
-        };
-        for mut found in nights.each().map(of_night).filter(|found| found.rooms > 0) {
+            let closures = crate::feeds::closed_rooms(&fed, room_type.id, night);
+            let excess = calendar.excess(night, room_type.rooms).saturating_sub(closures);
+            if excess == 0 {
+                continue;
+            }
             // Outages alone can exceed the inventory, as in a closed season, but then no guest lacks a room.
-            let is_out =
-                |room: &&Room| room.room_type == room_type.id && room.outage_on(found.night).is_some();
+            let is_out = |room: &&Room| room.room_type == room_type.id && room.outage_on(night).is_some();
             let outages = closed.iter().filter(is_out).count() as u32;
-            let (chunk, index) = calendar.at(found.night);
-            found.rooms = found.rooms.min(chunk.taken(index).saturating_sub(outages));
-            overbookings.extend((found.rooms > 0).then_some(found));
+            let (chunk, index) = calendar.at(night);
+            let rooms = excess.min(chunk.taken(index).saturating_sub(outages));
+            overbookings.extend((rooms > 0).then_some(Overbooking { night, room_type: room_type.id, rooms }));
         }
     }
     overbookings.sort_by_key(|overbooking| overbooking.night);

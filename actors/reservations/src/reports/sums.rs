@@ -90,20 +90,12 @@ impl Sums {
                 self.add_to(Some(day), group, |sum| &mut sum.unpriced_rooms, amount);
             }
             Measure::RoomsAvailable { room_type } => {
-                self.add_to(
-                    Some(day),
-                    Breakdown::RoomType { room_type },
-                    |sum| &mut sum.rooms_available,
-                    amount,
-                );
+                let group = Breakdown::RoomType { room_type };
+                self.add_to(Some(day), group, |sum| &mut sum.rooms_available, amount);
             }
             Measure::RoomsClosed { room_type } => {
-                self.add_to(
-                    Some(day),
-                    Breakdown::RoomType { room_type },
-                    |sum| &mut sum.rooms_closed,
-                    amount,
-                );
+                let group = Breakdown::RoomType { room_type };
+                self.add_to(Some(day), group, |sum| &mut sum.rooms_closed, amount);
             }
             Measure::PickUp { .. } => add(&mut day.pick_up, amount),
             // The journal has this revenue on the day of the correction. It moves from there to its night.

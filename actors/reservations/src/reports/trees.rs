@@ -1,6 +1,6 @@
 //! The trees and indexes of `reports`: key, value and meaning.
 
-use contracts::reservations::Status;
+use contracts::reservations::{Reservation, Status};
 use domain::{Date, HotelId, ReservationId};
 use group::Index;
 use protocol::Timestamp;
@@ -12,9 +12,9 @@ group::trees!(
     pub(crate) const OPEN_BALANCES: Index<(HotelId, ReservationId)> = Index::new(
         56,
         "reservations with an open balance",
-        &RESERVATIONS.keys(|id, found| {
+        &RESERVATIONS.keys(|_, found| {
             let has_ended = !matches!(found.status(), Status::Held | Status::Confirmed | Status::CheckedIn);
-            (has_ended && !found.origin.is_discarded && found.totals().due > 0).then_some((found.hotel, *id))
+            task_if(found, has_ended && found.totals().due > 0)
         }),
     );
 
@@ -22,9 +22,9 @@ group::trees!(
     pub(crate) const OWED_TO_GUESTS: Index<(HotelId, ReservationId)> = Index::new(
         75,
         "reservations with an amount owed to the guest",
-        &RESERVATIONS.keys(|id, found| {
+        &RESERVATIONS.keys(|_, found| {
             let scheduled = found.billing.refund_due_at.map_or(0, |_| found.deferred_refund());
-            (!found.origin.is_discarded && found.owed_to_guest() > scheduled).then_some((found.hotel, *id))
+            task_if(found, found.owed_to_guest() > scheduled)
         }),
     );
 
@@ -32,19 +32,16 @@ group::trees!(
     pub(crate) const UNEXPLAINED_REFUNDS: Index<(HotelId, ReservationId)> = Index::new(
         206,
         "reservations with an unexplained refund",
-        &RESERVATIONS.keys(|id, found| {
-            (!found.origin.is_discarded && found.unexplained_refunds() > 0).then_some((found.hotel, *id))
-        }),
+        &RESERVATIONS.keys(|_, found| task_if(found, found.unexplained_refunds() > 0)),
     );
 
     /// The reservations of a hotel whose guests still need a mail that was held back.
     pub(crate) const UNSENT_MAILS: Index<(HotelId, ReservationId)> = Index::new(
         161,
         "reservations with unsent mails",
-        &RESERVATIONS.keys(|id, found| {
+        &RESERVATIONS.keys(|_, found| {
             let is_open = found.correspondence.has_unsent_mail && found.booker.erased_at.is_none();
-            (is_open && !found.origin.is_discarded && found.status().takes_rooms())
-                .then_some((found.hotel, *id))
+            task_if(found, is_open && found.status().takes_rooms())
         }),
     );
 
@@ -63,18 +60,14 @@ group::trees!(
     pub(crate) const DISPUTED: Index<(HotelId, ReservationId)> = Index::new(
         205,
         "disputed reservations",
-        &RESERVATIONS.keys(|id, found| {
-            (!found.origin.is_discarded && found.open_dispute().is_some()).then_some((found.hotel, *id))
-        }),
+        &RESERVATIONS.keys(|_, found| task_if(found, found.open_dispute().is_some())),
     );
 
     /// A hotel's reservations for which staff has to find out what the portal will pay.
     pub(crate) const PORTAL_QUESTIONS: Index<(HotelId, ReservationId)> = Index::new(
         152,
         "reservations with a question to their portal",
-        &RESERVATIONS.keys(|id, found| {
-            (!found.origin.is_discarded && found.has_portal_question()).then_some((found.hotel, *id))
-        }),
+        &RESERVATIONS.keys(|_, found| task_if(found, found.has_portal_question())),
     );
 
     /// A hotel's reservations with an amount to charge to a virtual card, by the first day for that.
@@ -87,3 +80,8 @@ group::trees!(
         }),
     );
 );
+
+/// The key of a reservation in a list of tasks, if it has that task. A discarded test booking has none.
+fn task_if(reservation: &Reservation, has_task: bool) -> Option<(HotelId, ReservationId)> {
+    (has_task && !reservation.origin.is_discarded).then_some((reservation.hotel, reservation.id))
+}

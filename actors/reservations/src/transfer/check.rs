@@ -5,9 +5,10 @@
 use std::collections::BTreeSet;
 
 use contracts::reservations::{
-    ALIASES_MAX, AccountItem, Block, BookedPart, CHILD_AGE_MAX, Company, Folio, FolioItem, FolioLine, Guest,
-    GuestRecord, INVOICES_MAX, Invoiced, MERGED_MAX, MESSAGES_MAX, NOTE_CHARS_MAX, NOTES_MAX, Nights, Quote,
-    Reduction, Reservation, Share, Source, State, Stay, StayState, TransferredEntry,
+    ALIASES_MAX, AccountItem, Billing, Block, BookedPart, CHILD_AGE_MAX, Company, Folio, FolioItem,
+    FolioLine, Guest, GuestRecord, INVOICES_MAX, Invoiced, MERGED_MAX, MESSAGES_MAX, NOTE_CHARS_MAX,
+    NOTES_MAX, Nights, Quote, Reduction, Reservation, Share, Source, State, Stay, StayState,
+    TransferredEntry,
 };
 use domain::{BookedExtra, Date, Penalty, Percent, StayDates, TaxAmount, TimeOfDay};
 use protocol::{Personal, Timestamp};
@@ -229,14 +230,11 @@ fn has_terms(part: &BookedPart) -> bool {
 fn is_extra(booked: &BookedExtra) -> bool {
     let most = booked.stays.iter().map(|(_, quantity)| *quantity).fold(booked.quantity, u32::saturating_add);
     let price = i128::from(booked.extra.amount) * i128::from(most) * i128::from(booked.charges);
+    let tax = booked.extra.tax.as_ref();
     is_line(&booked.extra.name)
         && (0..=AMOUNT_MAX).contains(&booked.extra.amount)
         && price <= 2 * i128::from(AMOUNT_MAX)
-        && booked
-            .extra
-            .tax
-            .as_ref()
-            .is_none_or(|tax| is_line(&tax.name) && is_tax_id(&tax.id) && is_percent(tax.rate))
+        && tax.is_none_or(|tax| is_line(&tax.name) && is_tax_id(&tax.id) && is_percent(tax.rate))
         && most <= COUNT_MAX
         && booked.stays.len() <= PARTS_MAX
         && is_date(booked.from)
@@ -244,32 +242,29 @@ fn is_extra(booked: &BookedExtra) -> bool {
 }
 
 fn has_texts(reservation: &Reservation) -> bool {
+    let Reservation { booker, correspondence, .. } = reservation;
     let (channel, id) = reservation.origin.source.external_id().unwrap_or_default();
     let account = reservation.transfer_account().into_iter();
     let of_account = account.flat_map(|account| account.bic.iter().chain([&account.holder, &account.iban]));
     let authors = reservation.timeline.iter().filter_map(|entry| entry.by.as_ref());
-    let former = reservation.booker.former_emails.iter().flatten();
-    let mut lines = former.chain(&reservation.booker.reference).chain(of_account).chain(authors);
-    is_contact(&reservation.booker.guest)
+    let former = booker.former_emails.iter().flatten();
+    let mut lines = former.chain(&booker.reference).chain(of_account).chain(authors);
+    is_contact(&booker.guest)
         && [reservation.origin.source.name(), channel, id].into_iter().all(is_line)
         && lines.all(|text| is_line(text))
-        && reservation.booker.former_emails.len() <= usize::from(u8::MAX)
-        && reservation.booker.details.check().is_ok()
-        && reservation
-            .booker
-            .details
-            .arrival
-            .is_none_or(|time| time.to_string().parse::<TimeOfDay>() == Ok(time))
-        && reservation.booker.requests.iter().all(|text| text.chars().count() <= NOTE_CHARS_MAX)
-        && reservation.correspondence.keys_sent_at.is_none_or(is_time)
-        && reservation.correspondence.messages.len() <= MESSAGES_MAX
-        && reservation.correspondence.messages.iter().all(|one| {
+        && booker.former_emails.len() <= usize::from(u8::MAX)
+        && booker.details.check().is_ok()
+        && booker.details.arrival.is_none_or(|time| time.to_string().parse::<TimeOfDay>() == Ok(time))
+        && booker.requests.iter().all(|text| text.chars().count() <= NOTE_CHARS_MAX)
+        && correspondence.keys_sent_at.is_none_or(is_time)
+        && correspondence.messages.len() <= MESSAGES_MAX
+        && correspondence.messages.iter().all(|one| {
             send_message::fits(one)
                 && is_time(one.at)
                 && one.invoice.iter().chain([&one.by]).all(|text| is_line(text))
         })
-        && reservation.correspondence.notes.len() <= 2 * NOTES_MAX
-        && reservation.correspondence.notes.iter().all(|note| is_note(&note.text, &note.by, note.at))
+        && correspondence.notes.len() <= 2 * NOTES_MAX
+        && correspondence.notes.iter().all(|note| is_note(&note.text, &note.by, note.at))
 }
 
 fn has_times(reservation: &Reservation) -> bool {
@@ -284,23 +279,22 @@ fn has_times(reservation: &Reservation) -> bool {
 
 /// Whether no sum of its amounts can overflow.
 fn has_amounts(reservation: &Reservation) -> bool {
+    let Reservation { folio, billing, .. } = reservation;
     let stays = || reservation.stays.iter().chain(&reservation.cancelled_stays);
     let of_parts = reservation.parts.iter().flat_map(|part| part.taxes.iter().chain(&part.taxes_at_hotel));
-    let taxes = reservation.folio.lines.iter().flat_map(|line| &line.taxes).chain(of_parts);
+    let taxes = folio.lines.iter().flat_map(|line| &line.taxes).chain(of_parts);
     let mut amounts: Vec<i64> = taxes.flat_map(|tax| [tax.amount, tax.base]).collect();
-    amounts.extend(reservation.folio.lines.iter().flat_map(|line| [line.amount, line.meals]));
-    for reduction in reservation.folio.lines.iter().flat_map(|line| &line.reduces) {
+    amounts.extend(folio.lines.iter().flat_map(|line| [line.amount, line.meals]));
+    for reduction in folio.lines.iter().flat_map(|line| &line.reduces) {
         amounts.extend([reduction.amount, reduction.persons]);
         amounts.extend(reduction.taxes.iter().flat_map(|(amount, base)| [*amount, *base]));
     }
     amounts.extend(stays().flat_map(|stay| &stay.nights).map(|night| night.price));
     amounts.extend(stays().map(|stay| stay.meal_amount));
-    amounts.extend(reservation.folio.withheld.iter().map(|(_, amount)| *amount));
-    amounts.extend(reservation.billing.invoices.iter().flat_map(|invoiced| [invoiced.total, invoiced.due]));
-    amounts.extend(
-        reservation.billing.payments.iter().flat_map(|payment| [payment.captured, payment.unexplained]),
-    );
-    amounts.push(reservation.folio.left_to_staff);
+    amounts.extend(folio.withheld.iter().map(|(_, amount)| *amount));
+    amounts.extend(billing.invoices.iter().flat_map(|invoiced| [invoiced.total, invoiced.due]));
+    amounts.extend(billing.payments.iter().flat_map(|payment| [payment.captured, payment.unexplained]));
+    amounts.push(folio.left_to_staff);
     amounts.extend(reservation.changes.agreed_total);
     amounts.extend(reservation.terms.agreed_prices.iter().flat_map(|price| [price.list_total, price.total]));
     amounts.extend(reservation.payment_request().map(|request| request.amount));
@@ -344,27 +338,23 @@ fn has_folio(reservation: &Reservation) -> bool {
 
 /// The reservation's invariants later compare the payments with their folio lines.
 fn has_payments(reservation: &Reservation) -> bool {
-    let ids: BTreeSet<_> = reservation.billing.payments.iter().map(|payment| payment.id).collect();
+    let Billing { payments, paid_out, .. } = &reservation.billing;
+    let ids: BTreeSet<_> = payments.iter().map(|payment| payment.id).collect();
     let is_known = |line: &FolioLine| match line.item {
         FolioItem::Payment { payment: id }
         | FolioItem::Refund { payment: id, .. }
         | FolioItem::Chargeback { payment: id } => ids.contains(&id),
         _ => true,
     };
-    let mut disputes =
-        reservation.billing.payments.iter().filter_map(|payment| payment.refunds.disputes.current);
-    ids.len() == reservation.billing.payments.len()
+    let mut disputes = payments.iter().filter_map(|payment| payment.refunds.disputes.current);
+    ids.len() == payments.len()
         && disputes.all(|one| {
             (1..=1_000 * AMOUNT_MAX).contains(&one.amount.amount) && one.respond_by.is_none_or(is_time)
         })
         && ids.len() <= PAYMENTS_MAX
         && ids.iter().all(|id| id.slot() == reservation.id.slot())
-        && reservation.billing.paid_out.iter().all(|(id, _)| ids.contains(id))
-        && reservation
-            .billing
-            .payments
-            .iter()
-            .all(|one| super::payments::is_valid(one, &reservation.billing.paid_out_of(one.id)))
+        && paid_out.iter().all(|(id, _)| ids.contains(id))
+        && payments.iter().all(|one| super::payments::is_valid(one, &reservation.billing.paid_out_of(one.id)))
         && reservation.folio.lines.iter().all(is_known)
 }
 

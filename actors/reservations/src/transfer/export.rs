@@ -88,51 +88,39 @@ fn positions_after(
     limit: usize,
 ) -> Vec<RecordPosition> {
     let own = (hotel,);
+    let page = |rows: &mut dyn Iterator<Item = (Date, u128, u32)>| -> Vec<RecordPosition> {
+        rows.take(limit).map(|(date, id, number)| (list, date, id, number)).collect()
+    };
+    let numbered = |last: u32| page(&mut (number..last).map(|before| (date, 0, before + 1)));
     match list {
-        OF_COMPANIES => view
-            .scan_after(&COMPANIES, &own, &(hotel, CompanyId(id)), false)
-            .take(limit)
-            .map(|((_, id), _)| (list, date, id.0, 0))
-            .collect(),
-        OF_GUESTS => view
-            .scan_after(&GUESTS, &own, &(hotel, GuestId(id)), false)
-            .take(limit)
-            .map(|((_, id), _)| (list, date, id.0, 0))
-            .collect(),
-        OF_BLOCKS => view
-            .scan_after(&BLOCKS_BY_END, &own, &(hotel, date, BlockId(id)), false)
-            .take(limit)
-            .map(|((_, date, id), _)| (list, date, id.0, 0))
-            .collect(),
-        OF_CONFIRMED => view
-            .scan_after(
-                &BOOKING_LIST,
-                &(hotel, BY_CHECK_IN),
-                &(hotel, BY_CHECK_IN, i64::from(date.0), ReservationId(id)),
-                false,
-            )
-            .take(limit)
-            .map(|((_, _, day, id), _)| (list, Date(day as i32), id.0, 0))
-            .collect(),
-        OF_PAID_TOO_LATE => view
-            .scan_after(&PAID_TOO_LATE, &own, &(hotel, ReservationId(id)), false)
-            .take(limit)
-            .map(|((_, id), ())| (list, date, id.0, 0))
-            .collect(),
-        OF_SALES => (number..sales::last_number(view, hotel))
-            .take(limit)
-            .map(|before| (list, date, 0, before + 1))
-            .collect(),
-        OF_CASH => (number..cash_book::transferred::last_number(view, hotel))
-            .take(limit)
-            .map(|before| (list, date, 0, before + 1))
-            .collect(),
+        OF_COMPANIES => {
+            let rows = view.scan_after(&COMPANIES, &own, &(hotel, CompanyId(id)), false);
+            page(&mut rows.map(|((_, id), _)| (date, id.0, 0)))
+        }
+        OF_GUESTS => {
+            let rows = view.scan_after(&GUESTS, &own, &(hotel, GuestId(id)), false);
+            page(&mut rows.map(|((_, id), _)| (date, id.0, 0)))
+        }
+        OF_BLOCKS => {
+            let rows = view.scan_after(&BLOCKS_BY_END, &own, &(hotel, date, BlockId(id)), false);
+            page(&mut rows.map(|((_, date, id), _)| (date, id.0, 0)))
+        }
+        OF_CONFIRMED => {
+            let after = (hotel, BY_CHECK_IN, i64::from(date.0), ReservationId(id));
+            let rows = view.scan_after(&BOOKING_LIST, &(hotel, BY_CHECK_IN), &after, false);
+            page(&mut rows.map(|((_, _, day, id), _)| (Date(day as i32), id.0, 0)))
+        }
+        OF_PAID_TOO_LATE => {
+            let rows = view.scan_after(&PAID_TOO_LATE, &own, &(hotel, ReservationId(id)), false);
+            page(&mut rows.map(|((_, id), ())| (date, id.0, 0)))
+        }
+        OF_SALES => numbered(sales::last_number(view, hotel)),
+        OF_CASH => numbered(cash_book::transferred::last_number(view, hotel)),
         OF_OPTIONS => {
-            let options = (hotel, Deadline::OfOption as u8);
-            view.scan_after(&DEADLINES, &options, &(hotel, options.1, date, ReservationId(id)), false)
-                .take(limit)
-                .map(|((_, _, date, id), ())| (list, date, id.0, 0))
-                .collect()
+            let kind = Deadline::OfOption as u8;
+            let rows =
+                view.scan_after(&DEADLINES, &(hotel, kind), &(hotel, kind, date, ReservationId(id)), false);
+            page(&mut rows.map(|((_, _, date, id), ())| (date, id.0, 0)))
         }
         OF_ENTRIES => {
             let mut found = Vec::new();

@@ -86,10 +86,8 @@ impl Importer {
         if turn.has(&COMPANIES, &(company.hotel, company.id)) {
             return Ok(false);
         }
-        require(
-            !self.neighbours.iter().any(|other| turn.has(&COMPANIES, &(*other, company.id))),
-            RecordConflict,
-        )?;
+        let is_of_neighbour = self.neighbours.iter().any(|other| turn.has(&COMPANIES, &(*other, company.id)));
+        require(!is_of_neighbour, RecordConflict)?;
         require(check::is_company(&company), RecordChanged)?;
         companies::edit::import(turn, company).map(|()| true).map_err(|_| RecordConflict)
     }
@@ -99,10 +97,8 @@ impl Importer {
         if guests::find(turn, record.hotel, record.id).is_some() {
             return Ok(false);
         }
-        require(
-            !self.neighbours.iter().any(|other| turn.has(&GUESTS, &(*other, record.id))),
-            RecordConflict,
-        )?;
+        let is_of_neighbour = self.neighbours.iter().any(|other| turn.has(&GUESTS, &(*other, record.id)));
+        require(!is_of_neighbour, RecordConflict)?;
         require(check::is_guest(&record), RecordChanged)?;
         guests::import::insert(turn, record).map(|()| true)
     }

@@ -54,11 +54,9 @@ fn detach(reservation: &mut Reservation) {
     // On the other server, a provisional id can belong to another stay.
     reservation.origin.portal.iter_mut().for_each(|record| record.former_sources.clear());
     (reservation.dues.card, reservation.dues.mandate, reservation.dues.open_payment) = (None, None, None);
-    (
-        reservation.terms.unpaid_limit,
-        reservation.booker.return_url,
-        reservation.correspondence.link_sent_at,
-    ) = (None, None, None);
+    reservation.terms.unpaid_limit = None;
+    reservation.booker.return_url = None;
+    reservation.correspondence.link_sent_at = None;
 }
 
 /// The kernel stores the reply under the request's idempotency key.

@@ -89,11 +89,8 @@ fn each_id(record: &mut TransferredRecord, visit: &mut dyn FnMut(&mut u128)) {
             for night in stays.flat_map(|stay| &mut stay.nights) {
                 visit(&mut night.room_type.0);
                 visit(&mut night.rate_plan.0);
-                if let Some(upgrade) = &mut night.upgrade {
-                    visit(&mut upgrade.0);
-                }
-                if let Some(block_type) = &mut night.block_type {
-                    visit(&mut block_type.0);
+                for room_type in night.upgrade.iter_mut().chain(&mut night.block_type) {
+                    visit(&mut room_type.0);
                 }
                 if let Some(room) = &mut night.room {
                     visit(&mut room.0);

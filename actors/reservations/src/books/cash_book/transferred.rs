@@ -1,7 +1,7 @@
 //! Exports and imports the entries of a cash book, with their numbers.
 
 use contracts::reservations::{
-    CashEntry, CashKind, Figures, InvalidField, LedgerAccount, Origin, Subject, TransferredCashEntry,
+    CashEntry, CashKind, Figures, InvalidField, LedgerAccount, Measure, Origin, Subject, TransferredCashEntry,
 };
 use domain::HotelId;
 use group::View;
@@ -86,11 +86,7 @@ pub(super) fn journal_cash(turn: &Turn<'_>, books: &Books) -> i64 {
 }
 
 /// The balance of an account, with the days that are open.
-pub(super) fn journal_balance(
-    turn: &Turn<'_>,
-    books: &Books,
-    account: &contracts::reservations::Measure,
-) -> i64 {
+pub(super) fn journal_balance(turn: &Turn<'_>, books: &Books, account: &Measure) -> i64 {
     let month = first_of_month(books.sealing.date);
     let stored = [month, first_of_month(month.plus_days(-1))]
         .into_iter()

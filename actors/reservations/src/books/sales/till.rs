@@ -67,22 +67,13 @@ fn reverse(turn: &mut Turn<'_>, request: &ReverseSale) -> Result<Sale, Refusal> 
     let (at, today) = now(turn, &hotel, &books);
     let date = today.max(sale.date);
     let by = turn.caller().effective_subject().to_owned();
-    sale.reversal = Some(SaleReversal {
-        at,
-        date,
-        by,
-        reason: request.reason.trim_matches(domain::text::is_space).to_owned(),
-    });
+    let reason = request.reason.trim_matches(domain::text::is_space).to_owned();
+    sale.reversal = Some(SaleReversal { at, date, by, reason });
     let reversed = Dated::from([(date, figures(&sale, Subject::SaleReversal))]);
     books.store_sale(turn, &sale, reversed, Entering::Posted);
     publish(turn, EventType::SaleReversed, books.series, &sale, (at, date));
-    money_log::audit(
-        turn,
-        SecurityKind::SaleReversed,
-        hotel.id,
-        None,
-        Money::new(sale.paid(), sale.currency),
-    );
+    let paid = Money::new(sale.paid(), sale.currency);
+    money_log::audit(turn, SecurityKind::SaleReversed, hotel.id, None, paid);
     Ok(sale)
 }
 

@@ -73,8 +73,7 @@ fn next(
         OF_PAST_DAYS => {
             let prefix = (books.hotel, books.series);
             let start = books.day_key(date);
-            let found = view.scan_after(&PAST_DAYS, &prefix, &start, false).next();
-            match found {
+            match view.scan_after(&PAST_DAYS, &prefix, &start, false).next() {
                 Some(((_, _, date), figures)) => {
                     Some(((list, date, 0, 0), TransferredBooks::PastDay(date, figures)))
                 }
@@ -96,8 +95,7 @@ fn of_day(
 ) -> Option<(RecordPosition, TransferredBooks)> {
     let key = books.day_key(date);
     let day = view.get(&CLOSED_DAYS, &key)?;
-    let start =
-        last.map_or(books.before_day(date), |(id, number)| (books.hotel, books.series, date, id, number));
+    let start = books.after_row(date, last);
     let rows: Vec<JournalRow> =
         view.scan_after(&JOURNAL, &key, &start, false).take(ROWS_MAX).map(|(_, row)| row).collect();
     let end = rows.last().map(|row| row.origin.key());

@@ -15,7 +15,7 @@ use domain::{Date, Hotel, HotelId};
 use super::{ROWS_MAX, check};
 use crate::Turn;
 use crate::books::posted::PostedFigures;
-use crate::books::state::{BALANCES, BOOKS, CLOSED_DAYS, JOURNAL, JournalKey, OPEN_DAYS, PAST_DAYS, POSTED};
+use crate::books::state::{BALANCES, BOOKS, CLOSED_DAYS, JOURNAL, OPEN_DAYS, PAST_DAYS, POSTED};
 use crate::books::{AT_ONCE, Books, corrections};
 use crate::frame::{clock, zone};
 use crate::records::RESERVATIONS;
@@ -114,7 +114,8 @@ fn add_rows(
     require(is_valid, RecordChanged)?;
     let sealed = (books.sealing.date, books.sealing.last);
     let new = rows.split_off(rows.partition_point(|row| (date, Some(row.origin.key())) <= sealed));
-    let is_known = |row: &JournalRow| turn.get(&JOURNAL, &row_key(&books, date, row)).as_ref() == Some(row);
+    let is_known =
+        |row: &JournalRow| turn.get(&JOURNAL, &books.row_key(date, row.origin.key())).as_ref() == Some(row);
     require(rows.iter().all(is_known), mismatch(&books))?;
     if new.is_empty() || !enter_day(turn, &mut books, date)? {
         return Ok(false);
@@ -131,7 +132,7 @@ fn add_rows(
         past.add_all(row.opening.clone());
         require(check::is_bounded(past), RecordChanged)?;
         turn.put(&POSTED, &key, &PostedFigures::of(&posted));
-        turn.put(&JOURNAL, &row_key(&books, date, row), row);
+        turn.put(&JOURNAL, &books.row_key(date, row.origin.key()), row);
         sums.add_all(row.posted().by_account());
     }
     turn.put(&OPEN_DAYS, &books.day_key(date), &sums);
@@ -185,11 +186,6 @@ fn enter_day(turn: &Turn<'_>, books: &mut Books, date: Date) -> Result<bool, Inv
 /// not been imported yet.
 const fn mismatch(books: &Books) -> InvalidField {
     if books.has_rows { BooksInUse } else { RecordOutOfOrder }
-}
-
-const fn row_key(books: &Books, date: Date, row: &JournalRow) -> JournalKey {
-    let (id, number) = row.origin.key();
-    (books.hotel, books.series, date, id, number)
 }
 
 fn store(turn: &mut Turn<'_>, mut books: Books) {

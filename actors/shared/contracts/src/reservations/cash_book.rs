@@ -104,12 +104,6 @@ pub enum CashRefusal {
     Overdraft { balance: domain::Money },
 }
 
-impl From<CashRefusal> for super::Refusal {
-    fn from(why: CashRefusal) -> Self {
-        Self::Cash(why)
-    }
-}
-
 /// Adds an entry to the current business day.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = CashEntry, at = self.hotel, access = crate::any_of!(BILLING_WRITE))]

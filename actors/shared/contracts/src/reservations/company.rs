@@ -260,12 +260,6 @@ pub enum CompanyRefusal {
     CreditCoversCharges,
 }
 
-impl From<CompanyRefusal> for super::Refusal {
-    fn from(refusal: CompanyRefusal) -> Self {
-        Self::Company(refusal)
-    }
-}
-
 /// Adds a company to a hotel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Company, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(BILLING_WRITE))]

@@ -156,12 +156,6 @@ pub enum EnquiryRefusal {
     TooMany,
 }
 
-impl From<EnquiryRefusal> for Refusal {
-    fn from(why: EnquiryRefusal) -> Self {
-        Self::Enquiry(why)
-    }
-}
-
 impl Refusal {
     /// Whether a visitor whose new booking is refused in this way is offered to send an enquiry.
     pub const fn invites_enquiry(&self) -> bool {

@@ -11,8 +11,7 @@ impl Folio {
     /// A discount's share of each room night, as a line with the date and the stay of that night. Other lines have none.
     pub fn night_shares(&self, line: &FolioLine) -> Vec<FolioLine> {
         let of_night = |share: &Reduction| {
-            let night =
-                self.line(share.line).filter(|night| matches!(night.item, FolioItem::RoomNight { .. }))?;
+            let night = self.line(share.line).filter(|night| night.item.is_room_night())?;
             let taxes = night.taxes.iter().zip(&share.taxes);
             let taxes =
                 taxes.map(|(tax, &(amount, base))| TaxAmount { amount, base, ..tax.clone() }).collect();

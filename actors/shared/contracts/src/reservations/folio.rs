@@ -384,8 +384,7 @@ impl Folio {
 
     /// The sum of the room nights from `date` on: the most that an early departure can cost.
     pub fn nights_from(&self, date: Date) -> i64 {
-        let is_wanted =
-            |line: &&FolioLine| line.date >= date && matches!(line.item, FolioItem::RoomNight { .. });
+        let is_wanted = |line: &&FolioLine| line.date >= date && line.item.is_room_night();
         self.lines.iter().filter(is_wanted).map(|line| line.amount).sum()
     }
 

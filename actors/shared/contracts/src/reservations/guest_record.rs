@@ -48,8 +48,10 @@ pub struct GuestRecord {
 }
 
 /// The name of a guest, and the ways to reach them.
-#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input, Personal)]
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Input, Personal, derive_more::Debug)]
 #[input(check = Self::decode_email)]
+// Personal data is never logged.
+#[debug("ContactDetails")]
 pub struct ContactDetails {
     /// The full name.
     #[input(Text<1, NAME_CHARS_MAX>)]
@@ -93,7 +95,9 @@ pub struct GuestAlias {
 }
 
 /// A staff note about a guest.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Personal, derive_more::Debug)]
+// Personal data is never logged.
+#[debug("GuestNote")]
 pub struct GuestNote {
     /// Unique within the record.
     pub number: u32,
@@ -199,8 +203,10 @@ pub struct UpdateGuest {
 }
 
 /// Appends a note about a guest. Repeating the latest note has no effect.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal, derive_more::Debug)]
 #[request(reply = GuestRecord, at = self.hotel, access = WRITERS)]
+// Personal data is never logged.
+#[debug("AddGuestNote")]
 pub struct AddGuestNote {
     pub hotel: HotelId,
     pub guest: GuestId,
@@ -256,8 +262,10 @@ pub struct ListGuestReservations {
 
 /// Searches for guests, or lists all by name. Matches on a booking number, a reference or an occupied room
 /// come first, then matches on the name, then all others.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, derive_more::Debug)]
 #[request(reply = GuestPage, route = Route::Slot(self.hotel.slot()), access = READERS, heavy)]
+// Personal data is never logged.
+#[debug("ListGuests")]
 pub struct ListGuests {
     pub hotel: HotelId,
     /// The search text: the start of words in a name or postal address; a phone number or its start; an email
@@ -304,23 +312,12 @@ pub struct GuestPage {
 }
 
 /// A position in [`ListGuests`]: an index row, and the search word being scanned.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, derive_more::Debug)]
+// Personal data is never logged.
+#[debug("GuestPosition")]
 pub struct GuestPosition {
     pub word: u8,
     pub kind: u8,
     pub term: String,
     pub guest: GuestId,
 }
-
-// Personal data is never logged.
-macro_rules! without_contents {
-    ($($Type:ident),+) => {$(
-        impl std::fmt::Debug for $Type {
-            fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-                f.write_str(stringify!($Type))
-            }
-        }
-    )+};
-}
-
-without_contents!(ContactDetails, GuestNote, AddGuestNote, ListGuests, GuestPosition);

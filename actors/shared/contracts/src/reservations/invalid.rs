@@ -9,13 +9,14 @@ use crate::Explain;
 
 /// Why a field is invalid. This is a code, not text, because replies are stored and wording changes between
 /// versions.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Explain)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, derive_more::From, Explain)]
 #[rustfmt::skip] // One line for each variant.
 pub enum InvalidField {
     /// The caller cannot own a reservation: it is a service acting for itself, or the bearer of a link.
     #[refusal("invalid-no-owner", field = "owner")]
     NoOwner,
     #[refusal(value)]
+    #[from]
     Party(PartyError),
     /// The nights, the taxes and the total of a quote do not match.
     #[refusal("invalid-offer-prices", field = "offer")]
@@ -343,11 +344,5 @@ impl InvalidField {
     /// Whether a reservation in a batch has this field within its `stays`.
     pub(super) fn is_of_stay(self) -> bool {
         matches!(self.field(), "room_type_id" | "rate_plan_id" | "total" | "guests" | "children" | "to")
-    }
-}
-
-impl From<PartyError> for InvalidField {
-    fn from(error: PartyError) -> Self {
-        Self::Party(error)
     }
 }

@@ -72,14 +72,13 @@ impl Reservation {
     /// The part of [`Self::chargeable`] that is not for incidentals.
     pub fn chargeable_for_stay(&self) -> i64 {
         let Some(mandate) = &self.dues.mandate else { return 0 };
-        let is_fee = |item: &FolioItem| matches!(item, FolioItem::Fee { .. });
         // A fee that was split, or moved to another payer, keeps its original time.
         let incurred_at = |(number, line): (u32, &FolioLine)| {
             self.folio.line(line.original(number)).unwrap_or(line).posted_at
         };
-        let fees = self.folio.standing().filter(|(_, line)| is_fee(&line.item) && line.amount > 0);
+        let fees = self.folio.standing().filter(|(_, line)| line.item.is_fee() && line.amount > 0);
         let agreed = mandate.fees + fees.map(incurred_at).max().map_or(0, |at| mandate.fee_at(at));
-        let excess = (self.folio.sum_of(Payer::Booker, is_fee) - agreed).max(0);
+        let excess = (self.folio.sum_of(Payer::Booker, FolioItem::is_fee) - agreed).max(0);
         (self.due_without_incidentals() - excess - self.charged_back()).min(mandate.unpaid).max(0)
     }
 

@@ -1,7 +1,6 @@
 //! Who pays the new charges of a folio, and how lines move to another payer.
 
 use std::collections::BTreeMap;
-use std::fmt::{self, Display, Formatter};
 
 use domain::{BookedExtra, CompanyId, Payer, ReservationId};
 use input::{Code, Shape, text_form};
@@ -14,11 +13,13 @@ use super::{FolioItem, FolioLine, Reservation, Stay};
 pub const NAMED_LINES_MAX: usize = 4_000;
 
 /// The payer of new charges of one kind. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, derive_more::Display)]
 pub enum PaidBy {
     #[default]
+    #[display("booker")]
     Booker,
     /// The guest of each room. The booker pays the charges that belong to no room.
+    #[display("guests")]
     Guests,
     Company(CompanyId),
 }
@@ -59,16 +60,6 @@ impl Routing {
 }
 
 // The text form is used in form values and URLs.
-impl Display for PaidBy {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Booker => f.write_str("booker"),
-            Self::Guests => f.write_str("guests"),
-            Self::Company(company) => write!(f, "{company}"),
-        }
-    }
-}
-
 text_form!(PaidBy, Self, Shape::line(1, 64), Code::new("not-listed"), Self::Booker, |text| match text {
     "booker" => Some(Self::Booker),
     "guests" => Some(Self::Guests),

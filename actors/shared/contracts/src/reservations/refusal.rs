@@ -9,12 +9,13 @@ use crate::Explain;
 use crate::payments::NotPayable;
 use crate::reservations::problems;
 use crate::search::InvalidReview;
+use derive_more::{Display, From};
 use protocol::Timestamp;
 
 /// A refusal: a decision of the service, replicated like a reply. `Display` is for logs; the text for users
 /// is in the crate `wording`.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error, Explain)]
-#[error("{self:?}")]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Display, From, Explain)]
+#[display("{self:?}")]
 #[rustfmt::skip] // One line for each variant.
 pub enum Refusal {
     /// The reservation does not exist, or the caller may not see it.
@@ -225,6 +226,7 @@ pub enum Refusal {
     #[refusal("refused-too-many-to-merge", max, field = "duplicate_id")]
     TooManyToMerge { max: u32 },
     #[refusal(value)]
+    #[from]
     Company(super::CompanyRefusal),
     #[refusal("refused-no-such-block", problem = NOT_FOUND)]
     NoSuchBlock,
@@ -244,8 +246,10 @@ pub enum Refusal {
     #[refusal(why)]
     InLine { index: u32, why: Box<Refusal> },
     #[refusal(value)]
+    #[from]
     Cash(super::CashRefusal),
     #[refusal(value)]
+    #[from]
     Sale(super::SaleRefusal),
     #[refusal(value)]
     Message(super::MessageRefusal),
@@ -257,6 +261,7 @@ pub enum Refusal {
     #[refusal("refused-sales-paused", problem = UNAVAILABLE, retry_after = 5)]
     SalesPaused,
     #[refusal(value)]
+    #[from]
     Enquiry(super::EnquiryRefusal),
     /// The caller, or all staff of the hotel, has mailed too many recipients within 24 hours.
     #[refusal(
@@ -271,6 +276,8 @@ pub enum Refusal {
     #[refusal("refused-needs-buyer", limit, problem = problems::NOT_INVOICEABLE)]
     NeedsBuyer { limit: Money },
 }
+
+impl std::error::Error for Refusal {}
 
 /// Why a currency is in use.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Explain)]

@@ -122,12 +122,6 @@ pub enum SaleRefusal {
     Line { number: u32 },
 }
 
-impl From<SaleRefusal> for super::Refusal {
-    fn from(why: SaleRefusal) -> Self {
-        Self::Sale(why)
-    }
-}
-
 /// Records a sale and its payment on the current business day.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Sale, at = self.hotel, access = crate::any_of!(BILLING_WRITE))]

@@ -6,7 +6,7 @@ use domain::pricing::share;
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::{FolioItem, PaidBy, Policy, Quote, Reservation, Status, TransferTerms, UnpaidLimit};
+use super::{FolioItem, Policy, Quote, Reservation, Status, TransferTerms, UnpaidLimit};
 
 /// The [payment terms](domain::PaymentTerms) for identical rooms, applied to the dates of their stay.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -129,7 +129,7 @@ impl Reservation {
 
     /// Whether a company pays its new nights and fees. The guest is then asked for neither a deposit nor a card.
     pub const fn is_billed_to_company(&self) -> bool {
-        matches!(self.folio.routing.rooms, PaidBy::Company(_))
+        self.folio.routing.bills_rooms()
     }
 
     /// Whether its terms allow, or once allowed, the guest to pay later. Fees are then owed in full instead
