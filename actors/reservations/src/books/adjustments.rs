@@ -118,11 +118,11 @@ fn find(
             let own = adjustment(AdjustmentKind::Reversal, reversal.by, paid, Some(reversal.reason));
             Some(listed(date, Origin::Sale(number), own))
         });
-    let mut found: Vec<_> = of_reservations.filter(is_wanted).take(limit).collect();
-    found.extend(of_companies.filter(is_wanted).take(limit));
-    found.extend(of_cash.filter(is_wanted).take(limit));
-    found.extend(of_sales.filter(is_wanted).take(limit));
-    found
+    let mut adjustments: Vec<_> = of_reservations.filter(is_wanted).take(limit).collect();
+    adjustments.extend(of_companies.filter(is_wanted).take(limit));
+    adjustments.extend(of_cash.filter(is_wanted).take(limit));
+    adjustments.extend(of_sales.filter(is_wanted).take(limit));
+    adjustments
 }
 
 /// The rows of a reservation in [`ADJUSTMENTS`]. The agreed price of a hold counts once it is confirmed.

@@ -42,7 +42,7 @@ impl Check {
         let is_repaired =
             books.derivation == DERIVATION && books.repairing.is_none_or(|last| reservation.id <= last);
         let is_posted = !is_repaired
-            || PostedFigures::of(&reservation::derive(books, reservation)) == PostedFigures::of(&dated);
+            || PostedFigures::new(&reservation::derive(books, reservation)) == PostedFigures::new(&dated);
         let has_vat = dated.is_empty() || vat::is_that_of_the_invoices(view, reservation, &dated);
         // Later books begin without the entries of earlier documents.
         if !dated.is_empty() && books.series == 0 && !books.is_restored {
@@ -66,8 +66,8 @@ impl Check {
     pub fn finish(mut self, view: &View<'_>) -> Vec<String> {
         let mut violations = Vec::new();
         for books in std::mem::take(&mut self.books).into_values() {
-            let found = self.of_books(view, &books);
-            violations.extend(found.into_iter().map(|text| format!("{}: {text}", books.hotel)));
+            let texts = self.of_books(view, &books);
+            violations.extend(texts.into_iter().map(|text| format!("{}: {text}", books.hotel)));
         }
         let differing = self.unentered.iter().filter(|(_, rest)| **rest != 0);
         violations.extend(

@@ -130,7 +130,7 @@ pub(crate) fn series(turn: &Turn<'_>, hotel: HotelId) -> u32 {
     turn.series() + of_hotel(turn, hotel).1.series
 }
 
-/// Begins a series of numbers, if they wait.
+/// Begins a new series of numbers, if a gap has put the hotel's numbers in doubt.
 pub(crate) fn renumber(turn: &mut Turn<'_>, hotel: HotelId) {
     let (losses, own) = of_hotel(turn, hotel);
     if losses.holds_numbers(own) {

@@ -181,7 +181,7 @@ impl Books {
         self.sealing.date < self.open_day && self.restoring.is_none()
     }
 
-    /// Sets a timer, by the hotel's clock. Earlier ones then find nothing to do.
+    /// Sets a timer, by the hotel's clock. The timers that were set before then do nothing.
     pub fn wake_at(&mut self, turn: &mut Turn<'_>, at: Timestamp) {
         self.wakes_at = at;
         let clock = HotelClock::of(turn, self.hotel);
@@ -224,7 +224,7 @@ impl Books {
                 Entering::Transferred => !self.is_restored || self.begin_after(&figures),
             };
         if is_kept {
-            let due = PostedFigures::of(&figures);
+            let due = PostedFigures::new(&figures);
             if *posted.as_ref().unwrap_or(&PostedFigures::default()) == due {
                 return;
             }

@@ -18,7 +18,7 @@ pub(crate) struct PostedFigures {
 
 impl PostedFigures {
     /// Equal figures give equal values.
-    pub fn of(dated: &Dated) -> Self {
+    pub fn new(dated: &Dated) -> Self {
         let mut posted = Self::default();
         let mut positions: BTreeMap<&Measure, u32> = BTreeMap::new();
         for (date, figures) in dated.iter().filter(|(_, figures)| !figures.is_empty()) {

@@ -40,10 +40,10 @@ pub(super) fn enter_next(turn: &mut Turn<'_>, books: &mut Books) -> usize {
     let (batch, next) = batch_after(turn, books.hotel, after);
     books.entering = next;
     let hotel = books.hotel;
-    for (id, found) in batch.iter().filter(|(_, found)| found.hotel == hotel) {
-        let figures = reservation::derive(books, found);
-        books.has_tests |= found.origin.test_bank.is_some() && !figures.is_empty();
-        let by = |subject| super::cash_book::cashier(found, subject);
+    for (id, reservation) in batch.iter().filter(|(_, reservation)| reservation.hotel == hotel) {
+        let figures = reservation::derive(books, reservation);
+        books.has_tests |= reservation.origin.test_bank.is_some() && !figures.is_empty();
+        let by = |subject| super::cash_book::cashier(reservation, subject);
         books.enter_by(turn, Origin::Reservation(*id), figures, Entering::Opening, &by);
     }
     batch.len()
@@ -55,8 +55,8 @@ pub(super) fn repair_next(turn: &mut Turn<'_>, books: &mut Books) -> usize {
     let (batch, next) = batch_after(turn, books.hotel, after);
     books.repairing = next;
     let hotel = books.hotel;
-    for (id, found) in batch.iter().filter(|(_, found)| found.hotel == hotel) {
-        let figures = reservation::derive(books, found);
+    for (id, reservation) in batch.iter().filter(|(_, reservation)| reservation.hotel == hotel) {
+        let figures = reservation::derive(books, reservation);
         books.enter(turn, Origin::Reservation(*id), figures, Entering::Repaired);
     }
     batch.len()
@@ -73,7 +73,7 @@ fn batch_after(
     (batch, next)
 }
 
-/// The bank has changed: the books after those of this hotel follow it.
+/// The bank has changed: brings the books of the next hotels, those after this one, up to date with it.
 pub(crate) fn restart_for_bank(turn: &mut Turn<'_>, after: HotelId) {
     let batch = turn.scan_after(&BOOKS, &(), &after, BATCH);
     if let Some((last, _)) = batch.last() {

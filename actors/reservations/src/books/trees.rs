@@ -19,7 +19,7 @@ group::trees!(
     pub(crate) const ADJUSTMENTS: Index<adjustments::AdjustmentKey, adjustments::AdjustmentRow> = Index::new(
         238,
         "adjustments of reservations",
-        &RESERVATIONS.entries(|_, found| adjustments::of_reservation(found)),
+        &RESERVATIONS.entries(|_, reservation| adjustments::of_reservation(reservation)),
     )
     .finished();
 );

@@ -36,7 +36,7 @@ pub(crate) struct Ledger {
 }
 
 impl Ledger {
-    pub fn of(turn: &Turn<'_>, hotel: &Hotel, company: CompanyId) -> Self {
+    pub fn new(turn: &Turn<'_>, hotel: &Hotel, company: CompanyId) -> Self {
         let now = clock::now(turn, hotel.id);
         let time_zone = zone::in_turn(turn, &hotel.time_zone);
         Self {
@@ -221,7 +221,7 @@ pub(crate) fn anonymise(turn: &mut Turn<'_>, id: InvoiceId) {
     let hotel = turn.get(&HOTELS, &invoice.content.hotel);
     crate::guests::invoice_erasure::anonymise(turn, id);
     if let Some((row, mut entry)) = hotel.zip(entry_of(turn, id)) {
-        let ledger = Ledger::of(turn, &row.hotel, entry.company);
+        let ledger = Ledger::new(turn, &row.hotel, entry.company);
         ledger.store(turn, &mut entry);
     }
 }

@@ -25,8 +25,8 @@ pub(crate) fn find(turn: &Turn<'_>, hotel: HotelId, id: CompanyId) -> Result<Com
 }
 
 /// The company named by a booking, if it is active.
-pub(crate) fn bookable(found: Option<Company>) -> Result<Company, Refusal> {
-    match found {
+pub(crate) fn bookable(company: Option<Company>) -> Result<Company, Refusal> {
+    match company {
         Some(company) if company.details.active => Ok(company),
         Some(_) => Err(CompanyRefusal::Inactive.into()),
         None => Err(CompanyRefusal::Unknown.into()),

@@ -146,7 +146,7 @@ pub(crate) fn reverse(turn: &mut Turn<'_>, request: &ReverseCompanyPayment) -> R
 pub(crate) fn open(turn: &Turn<'_>, hotel: HotelId, company: CompanyId) -> Result<(Hotel, Ledger), Refusal> {
     super::find(turn, hotel, company)?;
     let hotel = turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
-    let ledger = Ledger::of(turn, &hotel, company);
+    let ledger = Ledger::new(turn, &hotel, company);
     Ok((hotel, ledger))
 }
 

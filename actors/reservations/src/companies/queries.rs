@@ -53,8 +53,8 @@ pub(super) fn hotel_of(view: &View<'_>, id: HotelId, company: CompanyId) -> Resu
 #[group::handler]
 fn get_entry(view: &View<'_>, request: &GetAccountEntry) -> Result<AccountEntry, Refusal> {
     hotel_of(view, request.hotel, request.company)?;
-    let found = view.get(&ACCOUNT_ENTRIES, &(request.company, request.entry));
-    found.ok_or(Refusal::Company(CompanyRefusal::NoSuchEntry))
+    let entry = view.get(&ACCOUNT_ENTRIES, &(request.company, request.entry));
+    entry.ok_or(Refusal::Company(CompanyRefusal::NoSuchEntry))
 }
 
 #[group::handler]

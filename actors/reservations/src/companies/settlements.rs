@@ -23,10 +23,10 @@ pub(crate) fn settle(turn: &mut Turn<'_>, request: SettleBookings) -> Result<Acc
     }
     let mut bookings = Vec::new();
     for id in reservations {
-        let found = (id.slot() == hotel.slot()).then(|| turn.get(&RESERVATIONS, &id)).flatten();
-        let found =
-            found.filter(|one| one.hotel == hotel && ledger.includes(one.currency, one.origin.test_bank));
-        let items = found.map(|one| one.open_booking_items()).unwrap_or_default();
+        let reservation = (id.slot() == hotel.slot()).then(|| turn.get(&RESERVATIONS, &id)).flatten();
+        let reservation = reservation
+            .filter(|one| one.hotel == hotel && ledger.includes(one.currency, one.origin.test_bank));
+        let items = reservation.map(|one| one.open_booking_items()).unwrap_or_default();
         bookings.push(items.into_iter().find(|item| item.company == company).ok_or(NOTHING)?);
     }
     let amount: i64 = bookings.iter().map(BookingItem::net).sum();

@@ -57,10 +57,11 @@ fn get_commission(view: &View<'_>, request: &GetCommission) -> Result<Commission
     let rows = view.scan_after(&BY_COMPANY, &prefix, &after, false);
     let mut bookings = Vec::new();
     for ((.., id), check_in) in rows.through(&(company, last)) {
-        let found = (check_in <= over.to).then(|| view.get(&RESERVATIONS, &id)).flatten();
-        let found =
-            found.filter(|found| found.currency == hotel.currency && counts(found.origin.test_bank, bank));
-        bookings.extend(found.and_then(|found| commission(&found, over)));
+        let reservation = (check_in <= over.to).then(|| view.get(&RESERVATIONS, &id)).flatten();
+        let reservation = reservation.filter(|reservation| {
+            reservation.currency == hotel.currency && counts(reservation.origin.test_bank, bank)
+        });
+        bookings.extend(reservation.and_then(|reservation| commission(&reservation, over)));
         if bookings.len() > STATEMENT_ROWS_MAX {
             return Err(TOO_LONG);
         }

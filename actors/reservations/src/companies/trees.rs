@@ -34,9 +34,9 @@ group::trees!(
     pub(crate) const BY_COMPANY: Index<(CompanyId, Date, ReservationId), Date> = Index::new(
         142,
         "reservations by company",
-        &RESERVATIONS.entries(|id, found| {
-            let company = found.billing.company.filter(|_| found.was_confirmed())?;
-            let dates = found.dates();
+        &RESERVATIONS.entries(|id, reservation| {
+            let company = reservation.billing.company.filter(|_| reservation.was_confirmed())?;
+            let dates = reservation.dates();
             Some(((company, dates.check_out(), *id), dates.check_in()))
         }),
     )
@@ -46,11 +46,12 @@ group::trees!(
     pub(crate) const UNSETTLED: Index<(CompanyId, Date, ReservationId), UnsettledRow> = Index::new(
         151,
         "unsettled bookings of companies",
-        &RESERVATIONS.entries(|id, found| {
+        &RESERVATIONS.entries(|id, reservation| {
             let entry = |item: BookingItem| {
-                ((item.company, found.last_day(), *id), (item, found.currency, found.origin.test_bank))
+                let key = (item.company, reservation.last_day(), *id);
+                (key, (item, reservation.currency, reservation.origin.test_bank))
             };
-            found.open_booking_items().into_iter().map(entry).collect::<Vec<_>>()
+            reservation.open_booking_items().into_iter().map(entry).collect::<Vec<_>>()
         }),
     );
 );

@@ -25,14 +25,14 @@ pub(crate) fn text(locale: Locale, reservation: &Reservation, hotel: &Hotel, now
             sentences
         }
     };
-    let settlement = Dues::of(reservation, now).fee_sentences(locale, reservation);
+    let settlement = Dues::at(reservation, now).fee_sentences(locale, reservation);
     let sentences = sentences.into_iter().chain(other_fees(locale, reservation)).chain(settlement);
     locale.language.join_sentences(&sentences.collect::<Vec<_>>())
 }
 
 /// How the fees of an ended booking are settled. Empty if they were deducted from a prepayment.
 pub(crate) fn settlement(locale: Locale, reservation: &Reservation, now: Timestamp) -> String {
-    let sentences = Dues::of(reservation, now).fee_sentences(locale, reservation);
+    let sentences = Dues::at(reservation, now).fee_sentences(locale, reservation);
     // The amounts include earlier fees.
     let earlier = other_fees(locale, reservation).filter(|_| !sentences.is_empty());
     let all = refund_date(locale, reservation).into_iter().chain(earlier).chain(sentences);

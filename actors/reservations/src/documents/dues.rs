@@ -22,7 +22,7 @@ pub(crate) struct Dues {
 }
 
 impl Dues {
-    pub fn of(reservation: &Reservation, now: Timestamp) -> Self {
+    pub fn at(reservation: &Reservation, now: Timestamp) -> Self {
         let mut dues = Self::default();
         if !reservation.was_confirmed() {
             let is_option = reservation.open_option().is_some();

@@ -123,7 +123,7 @@ pub(crate) fn data_for(
         quote = quote.translated(hotel, language);
     }
     let quote = &quote;
-    let dues = Dues::of(reservation, now);
+    let dues = Dues::at(reservation, now);
     let stay = quote.stay;
     let money = |amount: i64| money(amount, quote.currency);
     // After a room move, each night's line names its rooms.

@@ -76,19 +76,20 @@ pub(crate) fn of_assignment(turn: &Turn<'_>, reservation: &Reservation, now: Tim
 
 /// Sets a timer for each later day on which guests in the house move, unless the stored version `before` has set it.
 pub(crate) fn schedule_moves(turn: &mut Turn<'_>, before: Option<&Reservation>, after: &Reservation) {
-    let days = |of: &Reservation| of.all_stays().flat_map(moving_days).collect::<BTreeSet<_>>();
+    let days =
+        |reservation: &Reservation| reservation.all_stays().flat_map(moving_days).collect::<BTreeSet<_>>();
     for date in days(after).difference(&before.map(days).unwrap_or_default()) {
         schedule(turn, after, *date);
     }
 }
 
 /// Returns whether the day is still to come.
-fn schedule(turn: &mut Turn<'_>, of: &Reservation, date: Date) -> bool {
-    let clock = HotelClock::of(turn, of.hotel);
-    let local = local_time(turn, of, clock.now);
+fn schedule(turn: &mut Turn<'_>, reservation: &Reservation, date: Date) -> bool {
+    let clock = HotelClock::of(turn, reservation.hotel);
+    let local = local_time(turn, reservation, clock.now);
     let begins_at = local.times.day_end.on(date, &local.zone);
     if begins_at > clock.now {
-        clock.schedule(turn, begins_at, of.id, Timer::AnnounceMoves(of.id, date));
+        clock.schedule(turn, begins_at, reservation.id, Timer::AnnounceMoves(reservation.id, date));
     }
     begins_at > clock.now
 }
@@ -125,18 +126,20 @@ fn are_same_rooms(one: &Stay, other: &Stay) -> bool {
     one.nights.iter().map(room).eq(other.nights.iter().map(room))
 }
 
-fn local_time(turn: &Turn<'_>, of: &Reservation, now: Timestamp) -> LocalTime {
-    let facts = turn.get(&ROOM_TYPES, &of.room_type()).expect("a reservation's room type is never removed");
+fn local_time(turn: &Turn<'_>, reservation: &Reservation, now: Timestamp) -> LocalTime {
+    let facts =
+        turn.get(&ROOM_TYPES, &reservation.room_type()).expect("a reservation's room type is never removed");
     LocalTime { times: facts.times, zone: zone::in_turn(turn, &facts.time_zone), now }
 }
 
 fn object(
     turn: &Turn<'_>,
-    of: &Reservation,
+    reservation: &Reservation,
     stay: (&Stay, StayStatus),
     shows_room: bool,
     now: Timestamp,
 ) -> EventObject {
-    let find_room = |room| turn.get(&ROOMS, &(of.hotel, room));
-    EventObject::Stay(Box::new(local_time(turn, of, now).progress(of, stay, shows_room, find_room)))
+    let find_room = |room| turn.get(&ROOMS, &(reservation.hotel, room));
+    let local = local_time(turn, reservation, now);
+    EventObject::Stay(Box::new(local.progress(reservation, stay, shows_room, find_room)))
 }

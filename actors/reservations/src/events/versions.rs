@@ -74,7 +74,7 @@ fn changed_invoices(
             // gets its id.
             let Some(invoice) = turn.get(&INVOICES, &document.id) else { continue };
             let known = old.filter(|old| old.documents().any(|known| known.id == document.id));
-            let key = |of: &Invoiced| (after.hotel, of.updated_at, invoice.content.sequence);
+            let key = |invoiced: &Invoiced| (after.hotel, invoiced.updated_at, invoice.content.sequence);
             if let Some(known) = known {
                 turn.remove(&INVOICES_BY_CHANGE, &key(known));
             }

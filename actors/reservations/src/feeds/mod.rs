@@ -56,7 +56,7 @@ fn list_closures(
         }
         None => view.scan(&FEEDS, &(request.hotel,)).map(|(_, feed)| feed).collect(),
     };
-    let mut found = Vec::new();
+    let mut listed = Vec::new();
     for feed in feeds {
         let Some(room) = view.get(&ROOMS, &(request.hotel, feed.room)) else { continue };
         let periods = closures::listed(&feed, &feed.nights.closed, request.nights);
@@ -64,9 +64,9 @@ fn list_closures(
         let stays = stays_on(view, &room, &closed.without(&room.closed));
         let booked =
             stays.iter().filter(|row| is_of_portal(view, &feed, row)).map(segments::nights).collect();
-        found.extend(closures::listed(&feed, &closed.without(&booked), request.nights));
+        listed.extend(closures::listed(&feed, &closed.without(&booked), request.nights));
     }
-    Ok(found)
+    Ok(listed)
 }
 
 /// The stays in a room that have one of these nights.

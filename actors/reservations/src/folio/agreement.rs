@@ -21,9 +21,9 @@ pub(crate) enum Difference {
 }
 
 /// `None` if they agree.
-pub(crate) fn difference(found: Option<&Reservation>, payment: &CapturedPayment) -> Option<Difference> {
+pub(crate) fn difference(reservation: Option<&Reservation>, payment: &CapturedPayment) -> Option<Difference> {
     let receive = (payment.left() > 0).then_some(Difference::Receive);
-    let Some(reservation) = found else { return receive };
+    let Some(reservation) = reservation else { return receive };
     let Some(known) = reservation.billing.payments.iter().find(|known| known.id == payment.payment) else {
         let was_held = matches!(reservation.status(), Status::Held | Status::Expired | Status::Cancelled);
         return if payment.cancelled && was_held && !reservation.was_paid() {

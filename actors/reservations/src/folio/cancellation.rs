@@ -23,8 +23,8 @@ impl Posting {
         charges
     }
 
-    /// Gives stays that are confirmed again the charges from before their cancellation. If they are all, write-offs since then were for
-    /// the fee.
+    /// Gives stays that are confirmed again the charges from before their cancellation. If these are all its stays, the write-offs
+    /// since then were for the fee, and are reversed.
     pub fn reinstate(self, reservation: &mut Reservation, stays: &[u16], charges: CancelledCharges) {
         let CancelledCharges { settlement, collectable } = charges;
         self.restore(reservation, stays, settlement);

@@ -26,7 +26,7 @@ pub(crate) fn rank(line: &FolioLine) -> u8 {
 
 /// The sum that discounts have left of the charges with a rank.
 pub(crate) fn left(reservation: &Reservation, rank: Rank<'_>) -> i64 {
-    Remainders::of(reservation).left(rank)
+    Remainders::new(reservation).left(rank)
 }
 
 /// `line` with these reductions, and with their amounts and taxes.
@@ -55,7 +55,7 @@ impl Posting {
     /// Takes up to `amount` off the charges with a rank, with a line for each of their payers. A line is for their stay, if they have
     /// only one.
     pub fn discount(self, reservation: &mut Reservation, amount: i64, rank: Rank<'_>) {
-        let reduces = Remainders::of(reservation).spread(amount, rank);
+        let reduces = Remainders::new(reservation).spread(amount, rank);
         let folio = &mut reservation.folio;
         let mut by_payer: BTreeMap<Payer, (BTreeSet<Option<u16>>, Vec<Reduction>)> = BTreeMap::new();
         for reduction in reduces {
@@ -74,7 +74,7 @@ impl Posting {
 
     /// Exempts so many guests of a stay from the tourist taxes of its nights. Those who are exempt already count.
     pub fn waive_tax(self, reservation: &mut Reservation, stay: u16, persons: u32) {
-        let Remainders { by_number, currency } = Remainders::of(reservation);
+        let Remainders { by_number, currency } = Remainders::new(reservation);
         let mut by_payer: BTreeMap<Payer, Vec<Reduction>> = BTreeMap::new();
         let given = splits(&reservation.folio);
         let mut replaced = Vec::new();

@@ -74,7 +74,7 @@ impl Posting {
     /// Takes `amount` off the fees of a payer, in proportion, with its share of their taxes.
     pub fn waive(self, reservation: &mut Reservation, payer: Payer, amount: i64) {
         let is_own = |line: &FolioLine| line.item.is_fee() && line.payer == payer;
-        let mut remainders = Remainders::of(reservation);
+        let mut remainders = Remainders::new(reservation);
         let mut by_stay: BTreeMap<Option<u16>, (FolioItem, Vec<Reduction>)> = BTreeMap::new();
         for reduction in remainders.spread(amount, &|_, line| is_own(line).then_some(0)).into_iter().rev() {
             let Some(fee) = reservation.folio.line(reduction.line) else { continue };

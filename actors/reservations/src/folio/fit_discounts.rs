@@ -66,7 +66,7 @@ impl Posting {
         if folio.lines.iter().all(|line| line.reduces.is_empty()) {
             return;
         }
-        let remainders = Remainders::of(reservation);
+        let remainders = Remainders::new(reservation);
         let mut charges =
             Charges { folio, remainders, successors: successors(folio, since), recounted: BTreeSet::new() };
         charges.recount(has_other_guests);
@@ -98,7 +98,7 @@ impl Posting {
                 continue;
             }
             let draft = drafts.entry(first).or_insert_with(|| Draft::new(line));
-            // It is of one charge only.
+            // A share reduces only one charge, and this one has its charge already.
             if line.item.is_share() && !draft.shares.is_empty() {
                 continue;
             }

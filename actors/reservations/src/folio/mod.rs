@@ -49,7 +49,7 @@ pub(crate) fn is_full(reservation: &Reservation) -> bool {
     let booked = lines.iter().take_while(|line| line.item.is_of_stay() && line.reverses.is_none()).count();
     let of_nights = standing.max(booked);
     let reductions: usize = lines.iter().map(|line| line.reduces.len()).sum();
-    // Each can be replaced twelve times, with its discounts.
+    // The line of each night can be replaced twelve times, with its discounts.
     lines.len() >= LINES_MAX + (25 * of_nights).min(CHANGED_LINES_MAX)
         || reductions >= 10 * LINES_MAX + 25 * of_nights
 }
@@ -271,8 +271,8 @@ impl Posting {
         self.fit_transfer_to_portal(reservation);
     }
 
-    /// Returns some stays, whose states are those from before again, to the charges that they had before a settlement. So it does with
-    /// the charges of the whole booking that the settlement has changed. Payments, refunds, incidentals and moves stay.
+    /// Undoes a settlement for some stays, whose states have been restored already. They get the charges that they had before it, and
+    /// so does the whole booking as far as the settlement has changed its charges. Payments, refunds, incidentals and moves stay.
     pub fn restore(self, reservation: &mut Reservation, stays: &[u16], settlement: Settlement) {
         let folio = &mut reservation.folio;
         let length = settlement.lines_before;

@@ -30,12 +30,12 @@ impl Posting {
     /// come take their part of it, and only staff collects the rest.
     pub fn void(self, reservation: &mut Reservation, id: PaymentId) {
         let due = reservation.booker_totals().due_for_stay;
-        let scheduled =
-            |of: &Reservation| of.scheduled_charges(self.now).iter().map(|charge| charge.amount).sum::<i64>();
+        let scheduled = |reservation: &Reservation| {
+            reservation.scheduled_charges(self.now).iter().map(|charge| charge.amount).sum::<i64>()
+        };
         let (rounding, scheduled_before) = (rounding_of(reservation, id), scheduled(reservation));
-        let found =
-            reservation.billing.payments.iter_mut().find(|payment| payment.id == id && payment.is_accepted());
-        let Some(payment) = found else { return };
+        let mut accepted = reservation.billing.payments.iter_mut().filter(|payment| payment.is_accepted());
+        let Some(payment) = accepted.find(|payment| payment.id == id) else { return };
         (payment.outcome, payment.for_due_at_hotel) = (PaymentOutcome::Voided, 0);
         if let Some(mandate) = &mut reservation.dues.mandate {
             mandate.unpaid += std::mem::take(&mut payment.of_mandate);

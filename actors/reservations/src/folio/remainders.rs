@@ -7,7 +7,7 @@ use contracts::reservations::{FolioItem, FolioLine, Reduction, Reservation};
 use domain::pricing::{allocate, round};
 use domain::{Currency, Percent, TaxKind};
 
-/// The turn of a charge, by its number and content, when an amount is spread. Lower ranks come first; `None` gets nothing.
+/// The priority of a charge, by its number and content, when an amount is spread. Lower ranks come first; `None` gets nothing.
 pub(crate) type Rank<'a> = &'a dyn Fn(u32, &FolioLine) -> Option<u8>;
 
 /// The rank of a charge that staff has named.
@@ -123,7 +123,7 @@ pub(super) struct Remainders<'a> {
 }
 
 impl<'a> Remainders<'a> {
-    pub fn of(reservation: &'a Reservation) -> Self {
+    pub fn new(reservation: &'a Reservation) -> Self {
         let mut by_number: BTreeMap<u32, Remainder<'a>> = BTreeMap::new();
         for (number, line) in reservation.folio.standing().filter(|(_, line)| !line.is_taken_over()) {
             if line.is_reducible() {

@@ -13,7 +13,7 @@ impl Posting {
     /// Passes `amount` of a standing charge to another payer. It refunds nothing.
     pub fn share_line(self, reservation: &mut Reservation, number: u32, amount: i64, to: Payer) {
         let before = reservation.totals_by_payer();
-        let Some(mut rest) = Remainders::of(reservation).by_number.remove(&number) else { return };
+        let Some(mut rest) = Remainders::new(reservation).by_number.remove(&number) else { return };
         let Some(share) = rest.cut(amount, false) else { return };
         let line = FolioLine { payer: rest.line.payer, ..self.line(FolioItem::Share { to }, 0, Vec::new()) };
         let folio = &mut reservation.folio;

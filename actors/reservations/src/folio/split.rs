@@ -11,25 +11,25 @@ pub(crate) fn for_change(mut reservation: Reservation, number: Option<u16>) -> R
     if stay.state.has_ended() {
         return Err(Refusal::WrongStayStatus { status: stay.state.status() });
     }
-    // The only room that is left can take those that were given up again.
+    // A single room stays in its part, so that a change can add back the rooms that the part has given up.
     if reservation.parts.len() > 1 || reservation.rooms() > 1 {
-        apart(&mut reservation, &[number], |_| true);
+        split_parts(&mut reservation, &[number], |_| true);
     }
     Ok(reservation)
 }
 
 /// Separates the stays with these numbers from all others that go on.
 pub(crate) fn before_ending(reservation: &mut Reservation, stays: &[u16]) {
-    apart(reservation, stays, |other| !other.state.has_ended());
+    split_parts(reservation, stays, |other| !other.state.has_ended());
 }
 
 /// Separates the stays with these numbers from all others.
 pub(crate) fn off(reservation: &mut Reservation, stays: &[u16]) {
-    apart(reservation, stays, |_| true);
+    split_parts(reservation, stays, |_| true);
 }
 
 /// Splits each part that has some of these stays, and another one that `counts`.
-fn apart(reservation: &mut Reservation, stays: &[u16], counts: fn(&Stay) -> bool) {
+fn split_parts(reservation: &mut Reservation, stays: &[u16], counts: fn(&Stay) -> bool) {
     for index in 0..reservation.parts.len() {
         let (own, others): (Vec<_>, Vec<_>) =
             reservation.stays_of(&reservation.parts[index]).partition(|stay| stays.contains(&stay.number));

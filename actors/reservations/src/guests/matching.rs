@@ -183,12 +183,12 @@ fn matching(turn: &Turn<'_>, hotel: HotelId, guest: &Guest, except: Option<Guest
             && is_record_of(record, guest)
     };
     by_email.into_iter().chain(guest.phone.as_deref().map(search_terms::of_phone)).find_map(|term| {
-        let found = with_term(turn, hotel, term).into_iter().filter(fits);
-        found.min_by_key(|record| !is_same_name(&record.details.name, &guest.name))
+        let candidates = with_term(turn, hotel, term).into_iter().filter(fits);
+        candidates.min_by_key(|record| !is_same_name(&record.details.name, &guest.name))
     })
 }
 
-/// Whether `guest` has a name of it, and the email address or a phone number. An agency or a family books for several
+/// Whether `guest` has a name of the record, and its email address or phone number. An agency or a family books for several
 /// people with one address, so the address alone is not enough.
 fn is_record_of(record: &GuestRecord, guest: &Guest) -> bool {
     record.contacts().any(|own| own.has_email_of(guest) && is_same_name(&own.name, &guest.name))
@@ -226,8 +226,8 @@ fn link_rooms(
         let unchanged = known.iter().find(|(old, id)| old == name && Some(*id) == stay.guest_id);
         let other = || known.iter().find(|(other, _)| is_same_name(other, name));
         let booker = after.booker.guest_id.filter(|_| is_same_name(name, &after.booker.guest.name));
-        let found = booker.or_else(|| unchanged.or_else(other).map(|(_, id)| *id));
-        let id = found.unwrap_or_else(|| {
+        let linked = booker.or_else(|| unchanged.or_else(other).map(|(_, id)| *id));
+        let id = linked.unwrap_or_else(|| {
             let details = ContactDetails { name: name.clone(), ..ContactDetails::default() };
             let record = new_record(turn, after.hotel, details, now);
             known.push((name.clone(), record.id));

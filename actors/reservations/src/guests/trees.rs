@@ -76,9 +76,9 @@ group::trees!(
     pub(crate) const GUEST_RESERVATIONS: Index<(GuestId, Date, ReservationId)> = Index::new(
         128,
         "reservations of guests",
-        &RESERVATIONS.keys(|id, found| {
-            let key = |guest| (guest, found.dates().check_out(), *id);
-            matching::linked_guests(found).into_iter().map(key).collect::<Vec<_>>()
+        &RESERVATIONS.keys(|id, reservation| {
+            let key = |guest| (guest, reservation.dates().check_out(), *id);
+            matching::linked_guests(reservation).into_iter().map(key).collect::<Vec<_>>()
         }),
     )
     .finished();

@@ -169,7 +169,7 @@ fn upsert(turn: &mut Turn<'_>, mut hotel: Hotel) -> Result<(HotelRow, Upserted),
     Ok((row, if stored.is_some() { Upserted::Updated } else { Upserted::Created }))
 }
 
-/// Has a timer go through the reservations that can have open nights. It replaces any that is still at work.
+/// Starts the timer that applies the new taxes to reservations with open nights. It replaces a change that is still in progress.
 fn begin_tax_change(turn: &mut Turn<'_>, hotel: &Hotel, version: u32) {
     let saved_at = clock::now(turn, hotel.id);
     let today = hotel.times.business_date(&zone::in_turn(turn, &hotel.time_zone), saved_at);

@@ -57,7 +57,7 @@ pub(super) fn mail(
 /// Mails a company's new document. If it is held back, its first reservation shows that, and staff can send it from there.
 pub(super) fn mail_company(turn: &mut Turn<'_>, company: CompanyId, invoice: &Invoice) {
     let content = &invoice.content;
-    let email = turn.get(&COMPANIES, &(content.hotel, company)).and_then(|found| found.details.email);
+    let email = turn.get(&COMPANIES, &(content.hotel, company)).and_then(|row| row.details.email);
     if mail_limits::admits(turn, content.hotel, mail_limits::Wording::of_invoice(invoice), email.as_deref()) {
         turn.effect(company.0, &Effect::MailInvoice { invoice: content.id });
     } else if let Some(booking) = content.bookings.first()

@@ -41,9 +41,9 @@ pub(crate) fn issue_due(turn: &mut Turn<'_>, id: HotelId) -> usize {
             break;
         }
         turn.remove(&INVOICES_DUE, &key);
-        let found = find(turn, key.2);
-        done += found.as_ref().map_or(1, |found| found.stays.len());
-        if let Some(reservation) = found {
+        let reservation = find(turn, key.2);
+        done += reservation.as_ref().map_or(1, |reservation| reservation.stays.len());
+        if let Some(reservation) = reservation {
             issue_for(turn, &hotel, reservation, open_day, &letterhead);
         }
     }

@@ -38,7 +38,7 @@ pub async fn invoice_pdf(
 pub fn invoice_xml(invoice: &Invoice, issued: &IssuedInvoice) -> Option<String> {
     match &issued.files {
         Some(files) => files.xml.clone(),
-        None => invoice.content.has_xml().then(|| super::xml::of(invoice)),
+        None => invoice.content.has_xml().then(|| super::xml::file(invoice)),
     }
 }
 

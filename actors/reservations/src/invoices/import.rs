@@ -43,8 +43,8 @@ fn import_invoices(turn: &mut Turn<'_>, request: ImportInvoices) -> Result<(), R
             return refuse(InvalidField::InvoiceOutOfOrder);
         }
         if let Some(id) = content.subject.reservation() {
-            let found = reservations.remove(&id).or_else(|| find(turn, id));
-            let Some(mut reservation) = found.filter(|found| found.hotel == hotel) else {
+            let known = reservations.remove(&id).or_else(|| find(turn, id));
+            let Some(mut reservation) = known.filter(|known| known.hotel == hotel) else {
                 return refuse(InvalidField::InvoiceWithoutReservation);
             };
             if let Err(why) = mark(&mut reservation, &invoice) {

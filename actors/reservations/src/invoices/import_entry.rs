@@ -29,7 +29,7 @@ pub(crate) fn insert(
     if number != last + 1 || entry.date < date {
         return Err(RecordOutOfOrder);
     }
-    let ledger = Ledger::of(turn, hotel, company).on(business_date);
+    let ledger = Ledger::new(turn, hotel, company).on(business_date);
     let invoice = entry.document().map(|document| turn.get(&INVOICES, &document.id).ok_or(RecordOutOfOrder));
     let invoice = invoice.transpose()?;
     if let Some(Invoice { content, .. }) = &invoice {
@@ -104,8 +104,8 @@ fn take_charges(
     require(!folio_lines.is_empty() && folio_lines.len() == content.bookings.len())?;
     let mut total = 0i128;
     for (booking, lines) in content.bookings.iter().zip(folio_lines) {
-        let found = find(turn, booking.reservation).filter(|found| found.hotel == content.hotel);
-        let mut reservation = found.ok_or(RecordOutOfOrder)?;
+        let own = find(turn, booking.reservation).filter(|reservation| reservation.hotel == content.hotel);
+        let mut reservation = own.ok_or(RecordOutOfOrder)?;
         require(!lines.is_empty() && lines.is_sorted_by(|one, next| one < next))?;
         for number in &lines {
             let line = reservation.folio.line(*number).ok_or(RecordChanged)?;

@@ -161,7 +161,7 @@ fn issue_credit_note(turn: &mut Turn<'_>, request: &IssueCreditNote) -> Result<I
     };
     let mut reservation = match frame::find_permitted(turn, id, protocol::Request::access(request)) {
         Err(Refusal::NoSuchReservation) => return Err(Refusal::NoSuchInvoice),
-        found => found?,
+        permitted => permitted?,
     };
     require_version(status(invoice.clone(), &reservation).version(), request.expect)?;
     let invoiced =

@@ -81,7 +81,7 @@ pub(super) fn compose(content: InvoiceContent, recipient: Recipient, salt: u128)
     let mut invoice = Invoice { content, recipient: Some(recipient.clone()), hash: [0; 32] };
     let descriptions = document::described(&invoice).into_iter().map(|line| line.text).collect();
     let text = document::text(&invoice);
-    let xml = invoice.content.has_xml().then(|| xml::of(&invoice));
+    let xml = invoice.content.has_xml().then(|| xml::file(&invoice));
     let personal = json_line(&Personal {
         salt: format!("{salt:032x}"),
         buyer: recipient.buyer.name.clone(),

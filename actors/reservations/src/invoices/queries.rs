@@ -33,8 +33,8 @@ fn get_invoice(
         // A company's invoice names several guests, so no guest may read it.
         InvoiceSubject::Company(_) => require_reader(caller, invoice.content.hotel).map(|()| None),
     };
-    let found = reservation.ok().map(|reservation| document(view, invoice, reservation.as_ref()));
-    found.filter(|found| is_shown_to(caller, &found.status)).ok_or(Refusal::NoSuchInvoice)
+    let document = reservation.ok().map(|reservation| document(view, invoice, reservation.as_ref()));
+    document.filter(|document| is_shown_to(caller, &document.status)).ok_or(Refusal::NoSuchInvoice)
 }
 
 /// `reservation` is the invoice's reservation, or `None` for a company's invoice.
@@ -102,20 +102,19 @@ fn list_of_reservation(
 ) -> Result<Vec<InvoiceStatus>, Refusal> {
     let reservation = invoiced(view, caller, request.reservation)?;
     let documents = reservation.billing.invoices.iter().flat_map(|one| one.documents());
-    let mut found: Vec<_> = documents.filter_map(|document| view.get(&INVOICES, &document.id)).collect();
-    found.sort_by_key(|invoice| invoice.content.sequence);
-    let found = found.into_iter().map(|invoice| status(invoice, &reservation));
-    Ok(found.filter(|status| is_shown_to(caller, status)).collect())
+    let mut invoices: Vec<_> = documents.filter_map(|document| view.get(&INVOICES, &document.id)).collect();
+    invoices.sort_by_key(|invoice| invoice.content.sequence);
+    let statuses = invoices.into_iter().map(|invoice| status(invoice, &reservation));
+    Ok(statuses.filter(|status| is_shown_to(caller, status)).collect())
 }
 
 #[group::handler]
 fn list_of_hotel(view: &View<'_>, request: &ListInvoices) -> Result<Vec<InvoiceStatus>, Refusal> {
     let ListInvoices { hotel, before, only_open, limit, filter, before_updated_at } = *request;
     let read = |id: InvoiceId| {
-        let invoice = view
-            .get(&INVOICES, &id)
-            .filter(|found| filter.has_date(found.content.issued_on))
-            .filter(|found| !only_open || view.has(&OPEN_INVOICES, &(hotel, found.content.sequence)))?;
+        let is_open = |invoice: &Invoice| view.has(&OPEN_INVOICES, &(hotel, invoice.content.sequence));
+        let invoice = view.get(&INVOICES, &id).filter(|invoice| filter.has_date(invoice.content.issued_on));
+        let invoice = invoice.filter(|invoice| !only_open || is_open(invoice))?;
         Some(match invoice.content.subject {
             InvoiceSubject::Reservation(id) => status(invoice, &view.get(&RESERVATIONS, &id)?),
             InvoiceSubject::Company(_) => of_company(view, invoice),
@@ -145,10 +144,10 @@ fn list_of_hotel(view: &View<'_>, request: &ListInvoices) -> Result<Vec<InvoiceS
 
 /// The reservation, if the caller may see its invoices.
 fn invoiced(view: &View<'_>, caller: &Principal, id: domain::ReservationId) -> Result<Reservation, Refusal> {
-    let may_see = |found: &_| {
+    let may_see = |reservation: &_| {
         [scope::RESERVATIONS_READ, scope::INVOICES_READ]
             .iter()
-            .any(|scope| access::may_reach(caller, found, scope))
+            .any(|scope| access::may_reach(caller, reservation, scope))
     };
     view.get(&RESERVATIONS, &id).filter(may_see).ok_or(Refusal::NoSuchReservation)
 }

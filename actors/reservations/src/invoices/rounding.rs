@@ -23,8 +23,7 @@ pub(super) fn enter(turn: &mut Turn<'_>, content: &InvoiceContent, entering: Ent
     }
     // All reservations on a company's invoice belong to the same books.
     let first = content.subject.reservation().or_else(|| content.bookings.first().map(|one| one.reservation));
-    let test_bank =
-        first.and_then(|id| turn.get(&RESERVATIONS, &id)).and_then(|found| found.origin.test_bank);
+    let test_bank = first.and_then(|id| turn.get(&RESERVATIONS, &id)?.origin.test_bank);
     let mut books = Books::current(turn, content.hotel);
     // The exported books did not include documents from before their first day either.
     let is_earlier =

@@ -39,16 +39,17 @@ group::trees!(
     pub(crate) const OUTDATED_INVOICES: Index<(HotelId, ReservationId)> = Index::new(
         196,
         "reservations with an outdated invoice",
-        &RESERVATIONS.keys(|id, found| found.has_outdated_invoice().then_some((found.hotel, *id))),
+        &RESERVATIONS
+            .keys(|id, reservation| reservation.has_outdated_invoice().then_some((reservation.hotel, *id))),
     );
 
     /// A hotel's stays that were neither checked in nor paid in full, by check-in date.
     pub(crate) const STAYS_IN_DOUBT: Index<(HotelId, Date, ReservationId, u16)> = Index::new(
         198,
         "stays in doubt",
-        &RESERVATIONS.keys(|id, found| {
-            let key = |stay: &Stay| (found.hotel, stay.check_in(), *id, stay.number);
-            found.stays_in_doubt().into_iter().map(key).collect::<Vec<_>>()
+        &RESERVATIONS.keys(|id, reservation| {
+            let key = |stay: &Stay| (reservation.hotel, stay.check_in(), *id, stay.number);
+            reservation.stays_in_doubt().into_iter().map(key).collect::<Vec<_>>()
         }),
     );
 );

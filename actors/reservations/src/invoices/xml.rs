@@ -22,7 +22,7 @@ const VAT_SCHEMES: &str = "AT:9914 BE:9925 BG:9926 CH:9927 CY:9928 CZ:9929 DE:99
     HU:9910 IE:9935 IT:0211 LI:9936 LT:9937 LU:9938 LV:9939 MT:9943 NL:9944 PL:9945 PT:9946 RO:9947 SI:9949 SK:9950";
 
 /// The XML file in the words of this release.
-pub(super) fn of(invoice: &Invoice) -> String {
+pub(super) fn file(invoice: &Invoice) -> String {
     let content = &invoice.content;
     let locale = guest_texts::locale(&content.language);
     let booking = content.subject.reservation().map(BookingNumber::from);

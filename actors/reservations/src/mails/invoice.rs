@@ -44,18 +44,20 @@ impl InvoiceMail {
                 email_of(reservation.as_ref()?, payer, form, |guest| view.get(&GUESTS, &(hotel, guest)))
             }
         };
-        let lacks_address = |found: &Reservation| {
+        let lacks_address = |reservation: &Reservation| {
             form == InvoiceForm::Simplified
                 && !is_credit_note
                 && payer == Payer::Booker
-                && found.booker.details.invoice.is_none()
+                && reservation.booker.details.invoice.is_none()
         };
         let name = match &reservation {
-            Some(found) if may_mail_typed_texts(found) => found.name_of_payer(payer).to_owned(),
+            Some(reservation) if may_mail_typed_texts(reservation) => {
+                reservation.name_of_payer(payer).to_owned()
+            }
             Some(_) => String::new(),
             None => document.status.invoice.buyer().map(|buyer| buyer.name.clone()).unwrap_or_default(),
         };
-        let link = reservation.filter(lacks_address).map(|found| found.link());
+        let link = reservation.filter(lacks_address).map(|reservation| reservation.link());
         Some(Self { document, email, hotel: view.get(&HOTELS, &hotel)?.hotel, name, link })
     }
 }

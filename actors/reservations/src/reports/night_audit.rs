@@ -44,11 +44,13 @@ fn get_day(view: &View<'_>, request: &GetDay) -> Result<Day, Refusal> {
     let kinds =
         audit.tasks.chunk_by(|one, next| one.0 == next.0).filter(|tasks| request.tasks.contains(&tasks[0].0));
     for &(task, id, stay) in kinds.flat_map(|tasks| tasks.iter().take(TASKS_LISTED_MAX)) {
-        let Some(found) = reader.reservation(id) else { continue };
-        let card = found.due_from_virtual_card();
-        let keys_obstacle = (task == AuditTask::KeysWithheld).then(|| crate::booking::keys::obstacle(found));
-        let invoice_gap = if task == AuditTask::MissingInvoice { found.invoice_gap(&hotel) } else { None };
-        let stays = found.stays.iter();
+        let Some(reservation) = reader.reservation(id) else { continue };
+        let card = reservation.due_from_virtual_card();
+        let keys_obstacle =
+            (task == AuditTask::KeysWithheld).then(|| crate::booking::keys::obstacle(reservation));
+        let invoice_gap =
+            if task == AuditTask::MissingInvoice { reservation.invoice_gap(&hotel) } else { None };
+        let stays = reservation.stays.iter();
         let numbers: Vec<_> =
             stays.map(|own| own.number).filter(|number| stay.is_none_or(|stay| stay == *number)).collect();
         for number in numbers {
@@ -96,14 +98,14 @@ fn tasks_of_stays(
     let mut rows = with_status(view, hotel.id, StayStatus::InHouse, ANY_DATE);
     rows.extend(with_status(view, hotel.id, StayStatus::Expected, soon.clone()));
     for ((.., id, number), row) in rows {
-        let Some(found) = reader.reservation(id) else { continue };
-        if found.stay(number).is_some_and(|stay| stay.nights.iter().any(lacks_room)) {
+        let Some(reservation) = reader.reservation(id) else { continue };
+        if reservation.stay(number).is_some_and(|stay| stay.nights.iter().any(lacks_room)) {
             tasks.insert((AuditTask::NoRoom, id, Some(number)));
         }
-        if row.check_in == today && crate::booking::keys::is_withheld(found, hotel) {
+        if row.check_in == today && crate::booking::keys::is_withheld(reservation, hotel) {
             tasks.insert((AuditTask::KeysWithheld, id, None));
         }
-        if row.status == StayStatus::InHouse && is_cancelled_at_portal(found) {
+        if row.status == StayStatus::InHouse && is_cancelled_at_portal(reservation) {
             tasks.insert((AuditTask::CancelledAtPortal, id, None));
         }
     }

@@ -12,9 +12,10 @@ group::trees!(
     pub(crate) const OPEN_BALANCES: Index<(HotelId, ReservationId)> = Index::new(
         56,
         "reservations with an open balance",
-        &RESERVATIONS.keys(|_, found| {
-            let has_ended = !matches!(found.status(), Status::Held | Status::Confirmed | Status::CheckedIn);
-            task_if(found, has_ended && found.totals().due > 0)
+        &RESERVATIONS.keys(|_, reservation| {
+            let has_ended =
+                !matches!(reservation.status(), Status::Held | Status::Confirmed | Status::CheckedIn);
+            task_if(reservation, has_ended && reservation.totals().due > 0)
         }),
     );
 
@@ -22,9 +23,9 @@ group::trees!(
     pub(crate) const OWED_TO_GUESTS: Index<(HotelId, ReservationId)> = Index::new(
         75,
         "reservations with an amount owed to the guest",
-        &RESERVATIONS.keys(|_, found| {
-            let scheduled = found.billing.refund_due_at.map_or(0, |_| found.deferred_refund());
-            task_if(found, found.owed_to_guest() > scheduled)
+        &RESERVATIONS.keys(|_, reservation| {
+            let scheduled = reservation.billing.refund_due_at.map_or(0, |_| reservation.deferred_refund());
+            task_if(reservation, reservation.owed_to_guest() > scheduled)
         }),
     );
 
@@ -32,16 +33,17 @@ group::trees!(
     pub(crate) const UNEXPLAINED_REFUNDS: Index<(HotelId, ReservationId)> = Index::new(
         206,
         "reservations with an unexplained refund",
-        &RESERVATIONS.keys(|_, found| task_if(found, found.unexplained_refunds() > 0)),
+        &RESERVATIONS.keys(|_, reservation| task_if(reservation, reservation.unexplained_refunds() > 0)),
     );
 
     /// The reservations of a hotel whose guests still need a mail that was held back.
     pub(crate) const UNSENT_MAILS: Index<(HotelId, ReservationId)> = Index::new(
         161,
         "reservations with unsent mails",
-        &RESERVATIONS.keys(|_, found| {
-            let is_open = found.correspondence.has_unsent_mail && found.booker.erased_at.is_none();
-            task_if(found, is_open && found.status().takes_rooms())
+        &RESERVATIONS.keys(|_, reservation| {
+            let is_open =
+                reservation.correspondence.has_unsent_mail && reservation.booker.erased_at.is_none();
+            task_if(reservation, is_open && reservation.status().takes_rooms())
         }),
     );
 
@@ -49,10 +51,10 @@ group::trees!(
     pub(crate) const EXPOSED_KEYS: Index<(HotelId, Date, ReservationId), Timestamp> = Index::new(
         162,
         "exposed keys",
-        &RESERVATIONS.entries(|id, found| {
-            let (at, until) = found.correspondence.keys_known?;
-            let is_off = found.status() == Status::Cancelled || found.dates().check_in() >= until;
-            (is_off && !found.origin.is_discarded).then_some(((found.hotel, until, *id), at))
+        &RESERVATIONS.entries(|id, reservation| {
+            let (at, until) = reservation.correspondence.keys_known?;
+            let is_off = reservation.status() == Status::Cancelled || reservation.dates().check_in() >= until;
+            (is_off && !reservation.origin.is_discarded).then_some(((reservation.hotel, until, *id), at))
         }),
     );
 
@@ -60,23 +62,23 @@ group::trees!(
     pub(crate) const DISPUTED: Index<(HotelId, ReservationId)> = Index::new(
         205,
         "disputed reservations",
-        &RESERVATIONS.keys(|_, found| task_if(found, found.open_dispute().is_some())),
+        &RESERVATIONS.keys(|_, reservation| task_if(reservation, reservation.open_dispute().is_some())),
     );
 
     /// A hotel's reservations for which staff has to find out what the portal will pay.
     pub(crate) const PORTAL_QUESTIONS: Index<(HotelId, ReservationId)> = Index::new(
         152,
         "reservations with a question to their portal",
-        &RESERVATIONS.keys(|_, found| task_if(found, found.has_portal_question())),
+        &RESERVATIONS.keys(|_, reservation| task_if(reservation, reservation.has_portal_question())),
     );
 
     /// A hotel's reservations with an amount to charge to a virtual card, by the first day for that.
     pub(crate) const VIRTUAL_CARDS: Index<(HotelId, Date, ReservationId)> = Index::new(
         153,
         "reservations with a virtual card to charge",
-        &RESERVATIONS.keys(|id, found| {
-            (!found.origin.is_discarded && found.due_from_virtual_card() > 0)
-                .then(|| (found.hotel, found.virtual_card_from(), *id))
+        &RESERVATIONS.keys(|id, reservation| {
+            (!reservation.origin.is_discarded && reservation.due_from_virtual_card() > 0)
+                .then(|| (reservation.hotel, reservation.virtual_card_from(), *id))
         }),
     );
 );

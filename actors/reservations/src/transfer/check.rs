@@ -111,7 +111,7 @@ pub(super) fn is_sale(sale: &contracts::reservations::Sale) -> bool {
             && (1..=AMOUNT_MAX).contains(&line.amount)
             && line.tax.as_ref().is_none_or(fits)
     };
-    let follows = |SaleReversal { at, date, by, reason }: &SaleReversal| {
+    let is_reversal = |SaleReversal { at, date, by, reason }: &SaleReversal| {
         is_time(*at) && is_date(*date) && *date >= sale.date && is_line(by) && is_line(reason)
     };
     (1..=SALE_LINES_MAX).contains(&sale.lines.len())
@@ -120,7 +120,7 @@ pub(super) fn is_sale(sale: &contracts::reservations::Sale) -> bool {
         && is_time(sale.at)
         && is_date(sale.date)
         && is_line(&sale.by)
-        && sale.reversal.as_ref().is_none_or(follows)
+        && sale.reversal.as_ref().is_none_or(is_reversal)
 }
 
 /// Validates a reservation that has been [detached](super::detach).

@@ -45,7 +45,7 @@ fn list(view: &View<'_>, request: &ExportRecords) -> Result<RecordPage, Refusal>
     let hotel = view.get(&HOTELS, &request.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     let limit = (request.limit as usize).clamp(1, MOVED_RECORDS_MAX);
     let rooms: Vec<_> = view.scan(&ROOMS, &(hotel.id,)).map(|(_, room)| room).collect();
-    let names = Names::of(&hotel, &rooms);
+    let names = Names::new(&hotel, &rooms);
     let mut page = journal::export::page(view, hotel.id, request.after, limit);
     page.items = page.items.into_iter().map(|original| names.attach(original.record)).collect();
     if page.next.is_some() {
@@ -123,19 +123,19 @@ fn positions_after(
             page(&mut rows.map(|((_, _, date, id), ())| (date, id.0, 0)))
         }
         OF_ENTRIES => {
-            let mut found = Vec::new();
+            let mut positions = Vec::new();
             let before = (hotel, CompanyId(id.saturating_sub(1)));
             for ((_, company), _) in view.scan_after(&COMPANIES, &own, &before, false) {
-                if found.len() == limit {
+                if positions.len() == limit {
                     break;
                 }
                 let account = (company,);
                 let after = (company, if company.0 == id { number } else { 0 });
                 let rows = view.scan_after(&ACCOUNT_ENTRIES, &account, &after, false);
-                let rows = rows.take(limit - found.len());
-                found.extend(rows.map(|((_, number), _)| (list, date, company.0, number)));
+                let rows = rows.take(limit - positions.len());
+                positions.extend(rows.map(|((_, number), _)| (list, date, company.0, number)));
             }
-            found
+            positions
         }
         _ => Vec::new(),
     }
@@ -157,25 +157,25 @@ fn read(view: &View<'_>, hotel: HotelId, (list, _, id, number): RecordPosition) 
             reservation(view, view.get(&RESERVATIONS, &ReservationId(id))?),
         )),
         _ => {
-            let found = view.get(&ACCOUNT_ENTRIES, &(CompanyId(id), number))?;
-            TransferredRecord::AccountEntry(Box::new(entry(view, hotel, found)))
+            let stored = view.get(&ACCOUNT_ENTRIES, &(CompanyId(id), number))?;
+            TransferredRecord::AccountEntry(Box::new(entry(view, hotel, stored)))
         }
     })
 }
 
-fn reservation(view: &View<'_>, mut found: Reservation) -> TransferredReservation {
+fn reservation(view: &View<'_>, mut reservation: Reservation) -> TransferredReservation {
     let registration = |stay: &Stay| {
-        let row = view.get(&REGISTER, &(found.hotel, stay.check_in(), found.id, stay.number))?;
+        let row = view.get(&REGISTER, &(reservation.hotel, stay.check_in(), reservation.id, stay.number))?;
         Some((stay.number, row.registration))
     };
     let register =
-        found.stays.iter().filter(|stay| stay.registered_people > 0).filter_map(registration).collect();
-    for payment in &mut found.billing.payments {
+        reservation.stays.iter().filter(|stay| stay.registered_people > 0).filter_map(registration).collect();
+    for payment in &mut reservation.billing.payments {
         *payment = super::payments::exported(payment);
     }
-    super::detach(&mut found);
-    found.origin.test_bank = discarded(view, found.origin.test_bank);
-    TransferredReservation { reservation: found, register, review: None }
+    super::detach(&mut reservation);
+    reservation.origin.test_bank = discarded(view, reservation.origin.test_bank);
+    TransferredReservation { reservation, register, review: None }
 }
 
 fn entry(view: &View<'_>, hotel: HotelId, mut entry: AccountEntry) -> TransferredEntry {
@@ -187,9 +187,10 @@ fn entry(view: &View<'_>, hotel: HotelId, mut entry: AccountEntry) -> Transferre
     let mut folio_lines = Vec::new();
     if let Some(invoice) = invoice.and_then(|document| view.get(&INVOICES, &document.id)) {
         for booking in &invoice.content.bookings {
-            let marks =
-                view.get(&RESERVATIONS, &booking.reservation).map(|found| found.billing.company_invoices);
-            let own = marks.into_iter().flatten().find(|one| one.invoice.id == invoice.content.id);
+            let reservation = view.get(&RESERVATIONS, &booking.reservation);
+            let mut marks =
+                reservation.into_iter().flat_map(|reservation| reservation.billing.company_invoices);
+            let own = marks.find(|one| one.invoice.id == invoice.content.id);
             folio_lines.push(own.map(|one| one.lines).unwrap_or_default());
         }
     }

@@ -31,7 +31,7 @@ fn import_records(turn: &mut Turn<'_>, request: ImportRecords) -> Result<Importe
     }
     let rooms = turn.scan(&ROOMS, &(hotel.id,), NUMBERED_ROOMS_MAX);
     let rooms: Vec<Room> = rooms.into_iter().map(|(_, room)| room).collect();
-    let names = Names::of(&hotel, &rooms);
+    let names = Names::new(&hotel, &rooms);
     let importer = Importer {
         neighbours: neighbours(turn, hotel.id),
         server_date: hotel.times.business_date(&zone::in_turn(turn, &hotel.time_zone), turn.now()),
@@ -61,15 +61,15 @@ fn import_records(turn: &mut Turn<'_>, request: ImportRecords) -> Result<Importe
 /// The other hotels in the same slot. Company accounts and guests' reservations are keyed by id alone, so a
 /// hotel that imported the id of a neighbour's record could read them.
 fn neighbours(turn: &Turn<'_>, hotel: HotelId) -> Vec<HotelId> {
-    let mut found = Vec::new();
+    let mut neighbours = Vec::new();
     let mut after = HotelId(hotel.slot().prefix(0));
     while let Some((next, _)) = turn.scan_after(&HOTELS, &(), &after, 1).pop()
         && next.slot() == hotel.slot()
     {
-        found.extend((next != hotel).then_some(next));
+        neighbours.extend((next != hotel).then_some(next));
         after = next;
     }
-    found
+    neighbours
 }
 
 /// Each method that imports a record returns whether the record was new.

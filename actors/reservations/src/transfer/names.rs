@@ -15,7 +15,7 @@ pub(super) struct Names {
 }
 
 impl Names {
-    pub fn of(hotel: &Hotel, rooms: &[Room]) -> Self {
+    pub fn new(hotel: &Hotel, rooms: &[Room]) -> Self {
         // Names are unique only among the entries on sale.
         let named = |name: &str, active: bool| format!("{}{name}", if active { '+' } else { '-' });
         let mut by_id: BTreeMap<_, _> =

@@ -10,9 +10,9 @@ group::trees!(
     pub(crate) const PAID_TOO_LATE: Index<(HotelId, ReservationId)> = Index::new(
         249,
         "holds paid too late",
-        &RESERVATIONS.keys(|id, found| {
-            let has_lapsed = !found.status().takes_rooms() && !found.was_confirmed();
-            (has_lapsed && !found.billing.payments.is_empty()).then_some((found.hotel, *id))
+        &RESERVATIONS.keys(|id, reservation| {
+            let has_lapsed = !reservation.status().takes_rooms() && !reservation.was_confirmed();
+            (has_lapsed && !reservation.billing.payments.is_empty()).then_some((reservation.hotel, *id))
         }),
     );
 );

@@ -38,7 +38,7 @@ fn record(turn: &mut Turn<'_>, request: RecordCash) -> Result<CashEntry, Refusal
             return Err(CashRefusal::Overdraft { balance: Money::new(owed, books.currency) }.into());
         }
     }
-    let drawer = Drawer::of(turn, &books);
+    let drawer = Drawer::current(turn, &books);
     let amount = match kind {
         CashKind::CashIn => amount,
         CashKind::Count => amount.wrapping_sub(drawer.balance),
@@ -52,23 +52,23 @@ fn record(turn: &mut Turn<'_>, request: RecordCash) -> Result<CashEntry, Refusal
 fn reverse(turn: &mut Turn<'_>, request: &ReverseCashEntry) -> Result<CashEntry, Refusal> {
     let hotel = turn.get(&HOTELS, &request.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     let mut books = Books::current(turn, hotel.id);
-    let found = turn.get(&CASH_ENTRIES, &books.cash_key(request.entry)).ok_or(CashRefusal::NoSuchEntry)?;
+    let entry = turn.get(&CASH_ENTRIES, &books.cash_key(request.entry)).ok_or(CashRefusal::NoSuchEntry)?;
     // A retry, because the first reply was lost.
-    if let Some(reversal) = found.reversed_by.and_then(|by| turn.get(&CASH_ENTRIES, &books.cash_key(by))) {
+    if let Some(reversal) = entry.reversed_by.and_then(|by| turn.get(&CASH_ENTRIES, &books.cash_key(by))) {
         return Ok(reversal);
     }
-    if !found.is_reversible() {
+    if !entry.is_reversible() {
         return Err(CashRefusal::NotByHand.into());
     }
-    let drawer = Drawer::of(turn, &books);
-    let next = drawer.next(turn, &books, CashKind::Reversal, found.amount.wrapping_neg());
-    sign(turn, &mut books, drawer, CashEntry { reverses: Some(found.number), ..next })
+    let drawer = Drawer::current(turn, &books);
+    let next = drawer.next(turn, &books, CashKind::Reversal, entry.amount.wrapping_neg());
+    sign(turn, &mut books, drawer, CashEntry { reverses: Some(entry.number), ..next })
 }
 
 /// The cash that is in the drawer by the cash book.
 pub(crate) fn cash(turn: &mut Turn<'_>, hotel: HotelId) -> Money {
     let books = Books::current(turn, hotel);
-    Money::new(Drawer::of(turn, &books).balance, books.currency)
+    Money::new(Drawer::current(turn, &books).balance, books.currency)
 }
 
 /// Refuses a payout that the drawer cannot cover. Staff records the cash that it has put in first.

@@ -23,11 +23,11 @@ fn violated(view: &View<'_>, books: &Books) -> Option<String> {
     for (_, entry) in view.scan(&CASH_ENTRIES, &prefix) {
         let other = |number| view.get(&CASH_ENTRIES, &books.cash_key(number));
         let is_marked = |number| other(number).is_some_and(|one| one.reversed_by == Some(entry.number));
-        let follows = entry.number == drawer.last + 1
+        let is_next = entry.number == drawer.last + 1
             && drawer.date <= Some(entry.date)
             && entry.balance == drawer.balance.wrapping_add(entry.amount)
             && entry.reverses.is_none_or(is_marked);
-        if !follows {
+        if !is_next {
             return Some(format!("entry {} of the cash book does not follow the earlier ones", entry.number));
         }
         (drawer.last, drawer.date, drawer.balance) = (entry.number, Some(entry.date), entry.balance);

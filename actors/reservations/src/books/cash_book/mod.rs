@@ -41,7 +41,7 @@ pub(crate) struct Drawer {
 }
 
 impl Drawer {
-    fn of(turn: &Turn<'_>, books: &Books) -> Self {
+    fn current(turn: &Turn<'_>, books: &Books) -> Self {
         turn.get(&DRAWERS, &(books.hotel, books.series)).unwrap_or_else(|| Self {
             is_moving: books.is_restored && transferred::journal_cash(turn, books) != 0,
             ..Self::default()
@@ -188,7 +188,7 @@ impl Takings {
             return;
         }
         for (subject, amount) in self.amounts.into_iter().filter(|(_, amount)| *amount != 0) {
-            let drawer = Drawer::of(turn, books);
+            let drawer = Drawer::current(turn, books);
             if matches!(entering, Entering::Transferred | Entering::TransferredOpening) {
                 return Drawer { is_moving: true, ..drawer }.store(turn, books);
             }

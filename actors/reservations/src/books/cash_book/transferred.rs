@@ -36,7 +36,7 @@ pub(crate) fn insert(turn: &mut Turn<'_>, moved: TransferredCashEntry) -> Result
             return Err(InvalidField::RecordConflict);
         }
     } else {
-        let drawer = Drawer { is_moving: true, ..Drawer::of(turn, &books) };
+        let drawer = Drawer { is_moving: true, ..Drawer::current(turn, &books) };
         if entry.number != drawer.last + 1 {
             return Err(InvalidField::RecordOutOfOrder);
         }
@@ -53,8 +53,8 @@ pub(crate) fn insert(turn: &mut Turn<'_>, moved: TransferredCashEntry) -> Result
 
 fn is_next_in_drawer(turn: &Turn<'_>, books: &Books, drawer: Drawer, entry: &CashEntry) -> bool {
     let is_reversed = |number| {
-        let found = turn.get(&CASH_ENTRIES, &books.cash_key(number));
-        found.is_some_and(|found| found.is_reversible() && found.amount.wrapping_neg() == entry.amount)
+        let other = turn.get(&CASH_ENTRIES, &books.cash_key(number));
+        other.is_some_and(|other| other.is_reversible() && other.amount.wrapping_neg() == entry.amount)
     };
     entry.currency == books.currency
         && drawer.date <= Some(entry.date)
@@ -67,7 +67,7 @@ fn is_next_in_drawer(turn: &Turn<'_>, books: &Books, drawer: Drawer, entry: &Cas
 /// Ends an import, with its last entry or else when a day closes. If the journal has come without its closed days, or without the
 /// entries, an opening entry gives it the balance of the drawer. Entries that come later are set off in the same way.
 pub(crate) fn finish(turn: &mut Turn<'_>, books: &mut Books) {
-    let drawer = Drawer::of(turn, books);
+    let drawer = Drawer::current(turn, books);
     let is_awaited = books.is_restored && !turn.has(&DRAWERS, &(books.hotel, books.series));
     if !drawer.is_moving && !is_awaited {
         return;

@@ -131,7 +131,7 @@ fn add_rows(
         past.add_all(row.figures.clone());
         past.add_all(row.opening.clone());
         require(check::is_bounded(past), RecordChanged)?;
-        turn.put(&POSTED, &key, &PostedFigures::of(&posted));
+        turn.put(&POSTED, &key, &PostedFigures::new(&posted));
         turn.put(&JOURNAL, &books.row_key(date, row.origin.key()), row);
         sums.add_all(row.posted().by_account());
     }

@@ -102,41 +102,41 @@ impl StayStatus {
 
 impl ListedStay {
     /// Builds the row for one of [`Reservation::all_stays`] on a date. The room number is left empty.
-    pub fn new(of: &Reservation, stay: &Stay, status: StayStatus, date: Date) -> Self {
+    pub fn new(reservation: &Reservation, stay: &Stay, status: StayStatus, date: Date) -> Self {
         let takes_place = !matches!(status, StayStatus::Cancelled | StayStatus::NoShow);
         let night = stay.night_around(date);
-        let card = of.due_from_virtual_card();
+        let card = reservation.due_from_virtual_card();
         Self {
             occupant: Occupant {
-                reservation: of.id,
+                reservation: reservation.id,
                 stay: stay.number,
                 status,
                 room_number: None,
-                guest_name: stay.guest_name.as_ref().unwrap_or(&of.booker.guest.name).clone(),
+                guest_name: stay.guest_name.as_ref().unwrap_or(&reservation.booker.guest.name).clone(),
             },
-            guest_id: stay.guest_id.or(of.booker.guest_id),
+            guest_id: stay.guest_id.or(reservation.booker.guest_id),
             room: night.room.filter(|_| takes_place),
             room_type: night.occupied_type(),
             room_name: stay.room_name.clone(),
             check_in: stay.check_in(),
-            last_day: if of.terms.is_day_use { stay.check_in() } else { stay.leaves_on() },
+            last_day: if reservation.terms.is_day_use { stay.check_in() } else { stay.leaves_on() },
             guests: stay.guests(),
-            recorded_at: status.recorded_by().and_then(|event| of.time_for(stay.number, event)),
-            same_status: of.all_stays().filter(|(_, other)| *other == status).count(),
-            due: of.due_from(Payer::Guest(stay.number)),
+            recorded_at: status.recorded_by().and_then(|event| reservation.time_for(stay.number, event)),
+            same_status: reservation.all_stays().filter(|(_, other)| *other == status).count(),
+            due: reservation.due_from(Payer::Guest(stay.number)),
             booking: BookingSummary {
-                guest_name: of.booker.guest.name.clone(),
-                requests: of.booker.requests.clone(),
-                stays: of.stays.len(),
-                is_day_use: of.terms.is_day_use,
-                currency: of.currency,
-                balance: of.folio.balance(),
-                due: (of.due_from_guest() - card).max(0),
-                owed: of.owed_to_guest(),
-                due_from_booker: (of.due_from(Payer::Booker) - card).max(0),
-                deposit: of.deposit_due_on().map(|date| (of.deposit_due(), date)),
-                dispute: of.open_dispute(),
-                source: of.origin.source.clone(),
+                guest_name: reservation.booker.guest.name.clone(),
+                requests: reservation.booker.requests.clone(),
+                stays: reservation.stays.len(),
+                is_day_use: reservation.terms.is_day_use,
+                currency: reservation.currency,
+                balance: reservation.folio.balance(),
+                due: (reservation.due_from_guest() - card).max(0),
+                owed: reservation.owed_to_guest(),
+                due_from_booker: (reservation.due_from(Payer::Booker) - card).max(0),
+                deposit: reservation.deposit_due_on().map(|date| (reservation.deposit_due(), date)),
+                dispute: reservation.open_dispute(),
+                source: reservation.origin.source.clone(),
                 keys_obstacle: None,
                 invoice_gap: None,
             },

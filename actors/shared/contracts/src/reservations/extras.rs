@@ -78,7 +78,7 @@ impl Quote {
                 chosen
             }
             None => {
-                let follow_party = |(extra, quantity): (&Extra, u32)| {
+                let fit_to_party = |(extra, quantity): (&Extra, u32)| {
                     let quantity = match extra.per.is_per_person() {
                         true if quantity == booked.persons() => {
                             self.persons().min(extra.most_for(self.guests))
@@ -88,7 +88,7 @@ impl Quote {
                     };
                     (current_terms(price_list, extra).unwrap_or(extra).clone(), quantity)
                 };
-                current.into_iter().map(follow_party).collect()
+                current.into_iter().map(fit_to_party).collect()
             }
         };
         self.set_extras(&booked.extras, wanted);

@@ -197,12 +197,12 @@ pub fn vat_due_on(taxes: &[TaxAmount], tax: &TaxAmount, currency: Currency) -> V
 
 /// The tourist taxes in `taxes`, and the VAT on them. Fees never include these.
 pub fn tourist_taxes_with_vat(taxes: &[TaxAmount], currency: Currency) -> Vec<TaxAmount> {
-    let mut found = Vec::new();
+    let mut with_vat = Vec::new();
     for tax in taxes.iter().filter(|tax| tax.is_tourist_tax()) {
-        found.push(tax.clone());
-        found.extend(vat_due_on(taxes, tax, currency));
+        with_vat.push(tax.clone());
+        with_vat.extend(vat_due_on(taxes, tax, currency));
     }
-    found
+    with_vat
 }
 
 /// The VATs in `taxes` that are charged on `tax`, each with its share of that tax's amount.
