@@ -18,8 +18,8 @@ use crate::hotel::limits::AMOUNT_MAX;
 use crate::inventory::calendar::{Calendar, check_bounds};
 use crate::inventory::room_nights;
 use crate::records::timer::Timer;
-use crate::records::{BLOCKS, BLOCKS_BY_END, COMPANIES, HOTELS};
-use crate::{Turn, companies, events};
+use crate::records::{BLOCKS, BLOCKS_BY_END, COMPANIES};
+use crate::{Turn, companies, events, frame};
 
 /// The characters of a block code, without easily confused ones.
 const ALPHABET: &[u8; 32] = b"23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
@@ -33,7 +33,7 @@ pub(crate) fn put(turn: &mut Turn<'_>, request: PutBlock) -> Result<Block, Refus
     let PutBlock { hotel, block, expect, mut details, new_company } = request;
     access::require(turn.caller(), hotel, scope::DESK_WRITE)?;
     let before = block.map(|block| find(turn, hotel, block, expect)).transpose()?;
-    let hotel = turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    let hotel = frame::hotel(turn, hotel)?;
     if let Some(company) = new_company {
         // If the block is refused, the whole turn is rolled back.
         details.company =

@@ -15,8 +15,7 @@ use super::{cancel_open_payment, mail, record, release_rooms, save, set_state};
 use crate::booking::dues::credit::within_rights;
 use crate::folio::Posting;
 use crate::folio::refund::refund_overpayment;
-use crate::frame::clock::HotelClock;
-use crate::frame::{access, zone};
+use crate::frame::{access, clock, zone};
 use crate::records::timer::Timer;
 use crate::{Effect, Occasion, Recipient, Turn, frame};
 
@@ -64,12 +63,7 @@ pub(super) fn refund(
         let at =
             arrival::times(turn, reservation).end_of_day(&zone::in_turn(turn, &reservation.time_zone), now);
         reservation.billing.refund_due_at = Some(at);
-        HotelClock::of(turn, reservation.hotel).schedule(
-            turn,
-            at,
-            reservation.id,
-            Timer::SendRefund(reservation.id),
-        );
+        clock::schedule(turn, reservation, at, Timer::SendRefund);
     }
     amount
 }

@@ -11,16 +11,15 @@ use protocol::Timestamp;
 
 use super::change::pending;
 use super::{cancel_open_payment, find, record, release_rooms, save, save_with, set_state};
-use crate::Turn;
 use crate::blocks::trees::BY_BLOCK_GUEST;
 use crate::frame::clock;
 use crate::inventory::room_nights;
 use crate::records::BLOCKS;
+use crate::{Turn, frame};
 
 pub(crate) fn expire(turn: &mut Turn<'_>, id: ReservationId) {
-    let Some(mut reservation) = find(turn, id) else { return };
+    let Some((mut reservation, now)) = frame::load(turn, id) else { return };
     // Since the timer was set, the hold may have been paid, cancelled or extended; an extension has its own timer.
-    let now = clock::now(turn, reservation.hotel);
     if reservation.pending_change().is_some_and(|change| change.expires_at.is_none_or(|at| at <= now)) {
         pending::end(turn, &mut reservation, now);
         save(turn, reservation, now);

@@ -12,8 +12,8 @@ use contracts::reservations::{
 use domain::{Hotel, ReservationId, StayMail};
 use protocol::Timestamp;
 
-use crate::booking::{find, has_mail_text, register};
-use crate::frame::{clock, zone};
+use crate::booking::{has_mail_text, is_active, register, require_status};
+use crate::frame::zone;
 use crate::hotel::mail_limits;
 use crate::hotel::mail_limits::Wording;
 use crate::records::RESERVATIONS;
@@ -96,8 +96,7 @@ pub(super) fn mail_if_due(
 
 /// The time of the mail before arrival has come.
 pub(super) fn wake(turn: &mut Turn<'_>, id: ReservationId) {
-    let Some(mut reservation) = find(turn, id) else { return };
-    let now = clock::now(turn, reservation.hotel);
+    let Some((mut reservation, now)) = frame::load(turn, id) else { return };
     if send_if_due(turn, &mut reservation, now) {
         turn.put(&RESERVATIONS, &id, &reservation);
     }
@@ -107,10 +106,7 @@ pub(super) fn wake(turn: &mut Turn<'_>, id: ReservationId) {
 #[group::handler]
 fn send(turn: &mut Turn<'_>, request: SendKeys) -> Result<(), Refusal> {
     let (mut reservation, now) = frame::open(turn, &request)?;
-    let status = reservation.status();
-    if !matches!(status, Status::Confirmed | Status::CheckedIn) {
-        return Err(Refusal::WrongStatus { status });
-    }
+    require_status(&reservation, is_active)?;
     if !has_mail_text(turn, &reservation, StayMail::Keys) {
         return Err(Refusal::Message(MessageRefusal::NoKeysText));
     }
@@ -128,7 +124,7 @@ fn send_if_due(turn: &mut Turn<'_>, reservation: &mut Reservation, now: Timestam
     let is_due = is_awaited(reservation)
         && now >= register::due_at(turn, reservation)
         // A guest who books the running night after midnight leaves on the same date.
-        && zone::today(&zone::in_turn(turn, &reservation.time_zone), now) <= reservation.dates().check_out()
+        && zone::date_at(turn, &reservation.time_zone, now) <= reservation.dates().check_out()
         && is_secured(reservation)
         && has_mail_text(turn, reservation, StayMail::Keys)
         && mail_limits::admits(turn, reservation.hotel, Wording::of_booking(reservation), reservation.booker.guest.email.as_deref());

@@ -7,14 +7,14 @@ use contracts::reservations::{
 };
 use domain::{Date, HotelId, ReservationId};
 
-use super::{find, save};
-use crate::Turn;
+use super::{amend, find};
 use crate::booking::trees::{LOST_BOOKINGS, LostBooking, RECONCILED};
 use crate::folio::receipt;
 use crate::frame::{clock, zone};
 use crate::inventory::room_nights;
+use crate::records::ROOM_TYPES;
 use crate::records::timer::Timer;
-use crate::records::{HOTELS, ROOM_TYPES};
+use crate::{Turn, frame};
 
 /// The delay of a replacement's confirmation. Its payments usually arrive within a second.
 pub(crate) const PAYMENTS_WAIT_SECS: i64 = 30;
@@ -83,8 +83,7 @@ pub(super) fn release(turn: &mut Turn<'_>, hotel: HotelId, id: ReservationId) {
 /// Asks `payments` for the money of the booking that `new` replaces. `new` has taken its rooms.
 pub(super) fn replace(turn: &mut Turn<'_>, lost: ReservationId, new: &Reservation) {
     room_nights::mark_overbooked(turn, &room_nights::of_reservation(new).taken, Date(0));
-    let hotel = turn.get(&HOTELS, &new.hotel).expect("a reservation's hotel is never removed").hotel;
-    let payable = receipt::of_folio(new, 0, None, &hotel);
+    let payable = receipt::of_folio(new, 0, None, &frame::booked_hotel(turn, new));
     turn.emit(lost.0, BookedAgain { lost, reservation: new.id, payable });
 }
 
@@ -95,13 +94,11 @@ pub(super) fn postpone_confirmation(turn: &mut Turn<'_>, id: ReservationId) {
 
 /// See [`Timer::MailConfirmation`].
 pub(crate) fn mail_confirmation(turn: &mut Turn<'_>, id: ReservationId) {
-    let Some(before) = find(turn, id).filter(|found| found.status().takes_rooms()) else { return };
-    let mut reservation = before.clone();
-    super::mail_confirmation(turn, &mut reservation);
-    if reservation != before {
-        let now = clock::now(turn, reservation.hotel);
-        save(turn, reservation, now);
-    }
+    amend(turn, id, |turn, reservation, _| {
+        if reservation.status().takes_rooms() {
+            super::mail_confirmation(turn, reservation);
+        }
+    });
 }
 
 fn set(turn: &mut Turn<'_>, hotel: HotelId, id: ReservationId, booked: Vec<BookedRooms>) {

@@ -35,7 +35,8 @@ pub(crate) mod visible;
 
 use contracts::payments;
 use contracts::reservations::{
-    InvalidField, OFFER_SECS, Refusal, Reservation, Source, State, StayState, TimelineEntry, TimelineEvent,
+    InvalidField, OFFER_SECS, Refusal, Reservation, Source, State, Status, StayState, TimelineEntry,
+    TimelineEvent,
 };
 use domain::{ReservationId, StayMail};
 use protocol::Timestamp;
@@ -49,11 +50,11 @@ use crate::hotel::mail_limits;
 use crate::inventory::room_nights;
 use crate::inventory::room_nights::Rooms;
 use crate::records::timer::Timer;
-use crate::records::{HOTELS, RESERVATIONS, SETTINGS};
-use crate::{Effect, Occasion, Recipient, Turn};
+use crate::records::{HOTELS, RESERVATIONS};
+use crate::{Effect, Occasion, Recipient, Turn, frame};
 
 pub(crate) use self::save::save;
-use self::save::{save_with, write, write_linked};
+use self::save::{amend, save_with, write, write_linked};
 
 /// The timeline length beyond which only status changes are recorded, so that failed payments cannot grow a
 /// row without bound.
@@ -70,6 +71,16 @@ pub(crate) fn find(turn: &Turn<'_>, id: ReservationId) -> Option<Reservation> {
 /// no email address left, so a later erasure could not find that data.
 pub(crate) fn require_guest(reservation: &Reservation) -> Result<(), Refusal> {
     if reservation.booker.erased_at.is_some() { Err(Refusal::GuestErased) } else { Ok(()) }
+}
+
+/// Whether the reservation is confirmed, and its guests are expected or in house.
+fn is_active(reservation: &Reservation) -> bool {
+    matches!(reservation.status(), Status::Confirmed | Status::CheckedIn)
+}
+
+/// Refuses a reservation for its status, unless `is_allowed`.
+fn require_status(reservation: &Reservation, is_allowed: fn(&Reservation) -> bool) -> Result<(), Refusal> {
+    is_allowed(reservation).ok_or_else(|| Refusal::WrongStatus { status: reservation.status() })
 }
 
 fn record(reservation: &mut Reservation, now: Timestamp, event: TimelineEvent) {
@@ -216,8 +227,7 @@ fn extend_hold(turn: &mut Turn<'_>, reservation: &mut Reservation, for_change: b
         _ => return,
     };
     let Some(expires_at) = expires_at.filter(|_| !*extended) else { return };
-    *expires_at =
-        expires_at.plus_secs(turn.get(&SETTINGS, &0).unwrap_or_default().hold_extension_secs.into());
+    *expires_at = expires_at.plus_secs(frame::settings(turn).hold_extension_secs.into());
     *extended = true;
     let expires_at = *expires_at;
     let clock = HotelClock::of(turn, reservation.hotel);

@@ -12,7 +12,7 @@ use protocol::Timestamp;
 use super::cancel::cancellable_until;
 use super::dues::{collect, postings};
 use super::stay::{arrival, invite_to_review};
-use super::{mail_guest, record, register, save};
+use super::{is_active, mail_guest, record, register, require_status, save};
 use crate::blocks::pick_up;
 use crate::frame::zone;
 use crate::guests::edit::check_note_count;
@@ -73,10 +73,7 @@ fn reinstate(turn: &mut Turn<'_>, request: &Reinstate) -> Result<Reservation, Re
 #[group::handler]
 fn reinstate_room(turn: &mut Turn<'_>, request: &ReinstateRoom) -> Result<Reservation, Refusal> {
     let (mut reservation, now) = frame::open(turn, request)?;
-    let status = reservation.status();
-    if !matches!(status, Status::Confirmed | Status::CheckedIn) {
-        return Err(Refusal::WrongStatus { status });
-    }
+    require_status(&reservation, is_active)?;
     // A retry, because the first reply was lost.
     if reservation.stay(request.stay).is_some() {
         return Ok(reservation);

@@ -10,7 +10,7 @@ use std::borrow::Cow;
 
 use contracts::channels::ChannelTouristTax;
 use contracts::reservations::{
-    BookedPart, Folio, FolioItem, FolioLine, PortalStay, Quote, Reservation, Status, Stay,
+    BookedPart, Folio, FolioItem, FolioLine, PortalStay, Quote, Reservation, Stay,
 };
 use domain::pricing::{allocate, round};
 use domain::tourist_tax::{self, Occupancy};
@@ -24,7 +24,7 @@ use crate::folio::{self, Posting};
 /// The reservation with the hotel's taxes; `None` if it has them. No money moves: staff collects an increase, and refunds a decrease.
 pub(super) fn retaxed(before: &Reservation, hotel: &Hotel, posting: Posting) -> Option<Reservation> {
     // A pending change has the former taxes of the nights that it keeps, so it has to end first.
-    if !matches!(before.status(), Status::Confirmed | Status::CheckedIn)
+    if !super::is_active(before)
         || before.changes.pending.is_some()
         || before.currency != hotel.currency
         || folio::is_full(before)

@@ -9,17 +9,32 @@
 
 use contracts::events::Change;
 use contracts::reservations::{Reservation, Status};
+use domain::ReservationId;
 use protocol::Timestamp;
 
 use super::{author, bank, dues, end_pending_change, find, keys, lists, partner, register, sale, tax_change};
 use crate::events::{stays, versions};
 use crate::folio::{Posting, refund, write_offs};
 use crate::rooms::assignment;
-use crate::{Turn, books, guests};
+use crate::{Turn, books, frame, guests};
 
 /// Writes a changed reservation as its next version. `now` is the time at the hotel.
 pub(crate) fn save(turn: &mut Turn<'_>, reservation: Reservation, now: Timestamp) -> Reservation {
     save_with(turn, reservation, Vec::new(), now)
+}
+
+/// The frame of an event or a timer: runs its rule on the reservation, if that exists, and saves it if the rule has changed it.
+pub(super) fn amend(
+    turn: &mut Turn<'_>,
+    id: ReservationId,
+    rule: impl FnOnce(&mut Turn<'_>, &mut Reservation, Timestamp),
+) {
+    let Some((before, now)) = frame::load(turn, id) else { return };
+    let mut reservation = before.clone();
+    rule(turn, &mut reservation, now);
+    if reservation != before {
+        save(turn, reservation, now);
+    }
 }
 
 /// [`save`], with `other_events` in the same message.

@@ -2,10 +2,9 @@
 
 use contracts::reservations::{AccountEntry, AccountItem, Refusal, ReverseCompanyPayment, SettleBookings};
 
-use super::{find, save};
+use super::save;
 use crate::companies::ledger::last_entry;
-use crate::frame::clock;
-use crate::{Turn, companies};
+use crate::{Turn, companies, frame};
 
 #[group::handler]
 fn settle(turn: &mut Turn<'_>, request: SettleBookings) -> Result<AccountEntry, Refusal> {
@@ -30,9 +29,8 @@ pub(crate) fn record_entry(turn: &mut Turn<'_>, entry: &AccountEntry) {
     let AccountItem::Settlement { bookings } = &entry.item else { return };
     let sign = if entry.cancels.is_some() { -1 } else { 1 };
     for item in bookings {
-        if let Some(mut reservation) = find(turn, item.reservation) {
+        if let Some((mut reservation, now)) = frame::load(turn, item.reservation) {
             item.add_to(&mut reservation.billing.settled, sign);
-            let now = clock::now(turn, reservation.hotel);
             save(turn, reservation, now);
         }
     }

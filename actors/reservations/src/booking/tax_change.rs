@@ -38,7 +38,7 @@ pub(crate) fn retax_next(turn: &mut Turn<'_>, id: HotelId, version: u32) {
     let Some(((day, last), row)) = change.after.zip(turn.get(&HOTELS, &id)) else { return };
     let hotel = row.hotel;
     let now = clock::now(turn, id);
-    let today = hotel.times.business_date(&zone::in_turn(turn, &hotel.time_zone), now);
+    let today = zone::business_date(turn, &hotel, now);
     let rows = turn.scan_after(&BOOKING_LIST, &(id, BY_CHECK_IN), &(id, BY_CHECK_IN, day, last), ROWS_MAX);
     let mut has_more = rows.len() == ROWS_MAX;
     let mut lines = 0;

@@ -2,7 +2,7 @@
 //! deadlines, holds, timelines and events use it. Anything that spans hotels or services uses the server's
 //! time, `turn.now()`: reconciliation, search updates and the check on reducing inventory.
 
-use contracts::reservations::GetHotelTime;
+use contracts::reservations::{GetHotelTime, Reservation};
 use domain::{HotelId, ReservationId};
 use group::View;
 use protocol::Timestamp;
@@ -49,6 +49,16 @@ impl HotelClock {
 /// The time at a hotel in a turn.
 pub(crate) fn now(turn: &Turn<'_>, hotel: HotelId) -> Timestamp {
     HotelClock::of(turn, hotel).now
+}
+
+/// Schedules a timer of a reservation for the time `at` at its hotel.
+pub(crate) fn schedule(
+    turn: &mut Turn<'_>,
+    reservation: &Reservation,
+    at: Timestamp,
+    timer: fn(ReservationId) -> Timer,
+) {
+    HotelClock::of(turn, reservation.hotel).schedule(turn, at, reservation.id, timer(reservation.id));
 }
 
 /// The time at a hotel in a query.

@@ -7,13 +7,13 @@ pub(crate) mod money_log;
 pub(crate) mod settings_log;
 pub mod zone;
 
-use contracts::reservations::{Refusal, Reservation};
+use contracts::reservations::{Refusal, Reservation, Settings};
 use contracts::{scope, staff_may};
-use domain::{HotelId, ReservationId};
+use domain::{Hotel, HotelId, ReservationId};
 use protocol::{Access, OnRecord, Principal, Timestamp};
 
 use crate::Turn;
-use crate::records::RESERVATIONS;
+use crate::records::{HOTELS, RESERVATIONS, SETTINGS};
 
 /// Runs before every dispatch. A request that is declared `at` a hotel needs one of its scopes there.
 pub(crate) fn admit(caller: &Principal, hotel: Option<u128>, rule: Access) -> Result<(), Refusal> {
@@ -53,6 +53,25 @@ pub(crate) fn find_permitted(
     } else {
         Err(Refusal::NoSuchReservation)
     }
+}
+
+/// The reservation of an event or a timer, and the time at its hotel. These have no caller whose rights need a check.
+pub(crate) fn load(turn: &Turn<'_>, id: ReservationId) -> Option<(Reservation, Timestamp)> {
+    let reservation = turn.get(&RESERVATIONS, &id)?;
+    let now = clock::now(turn, reservation.hotel);
+    Some((reservation, now))
+}
+
+pub(crate) fn hotel(turn: &Turn<'_>, id: HotelId) -> Result<Hotel, Refusal> {
+    turn.get(&HOTELS, &id).map(|row| row.hotel).ok_or(Refusal::NoSuchHotel)
+}
+
+pub(crate) fn booked_hotel(turn: &Turn<'_>, reservation: &Reservation) -> Hotel {
+    hotel(turn, reservation.hotel).expect("a reservation's hotel is never removed")
+}
+
+pub(crate) fn settings(turn: &Turn<'_>) -> Settings {
+    turn.get(&SETTINGS, &0).unwrap_or_default()
 }
 
 /// The refusal names the rule's first scope, which is its narrowest.

@@ -2,7 +2,7 @@
 //! agree. All other code uses the rules built into the program ([`named`]).
 
 use contracts::reservations::{PaymentSchedule, Policy};
-use domain::{Cancellation, Date, PaymentTerms, TimeOfDay};
+use domain::{Cancellation, Date, Hotel, PaymentTerms, TimeOfDay};
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
 
@@ -26,6 +26,16 @@ pub(crate) fn in_turn(turn: &Turn<'_>, name: &str) -> TimeZone {
 /// The local date.
 pub fn today(zone: &TimeZone, now: Timestamp) -> Date {
     local(zone, now).date().into()
+}
+
+/// [`today`], in a turn, for the time zone with this name.
+pub(crate) fn date_at(turn: &Turn<'_>, name: &str, now: Timestamp) -> Date {
+    today(&in_turn(turn, name), now)
+}
+
+/// A hotel's business date at a time, in a turn.
+pub(crate) fn business_date(turn: &Turn<'_>, hotel: &Hotel, at: Timestamp) -> Date {
+    hotel.times.business_date(&in_turn(turn, &hotel.time_zone), at)
 }
 
 /// The local date and time.

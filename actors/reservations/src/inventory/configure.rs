@@ -2,13 +2,13 @@
 
 use contracts::reservations::Configure;
 
-use crate::Turn;
 use crate::inventory::ari_watch;
 use crate::records::SETTINGS;
+use crate::{Turn, frame};
 
 #[group::handler]
 fn configure(turn: &mut Turn<'_>, request: &Configure) {
-    if turn.get(&SETTINGS, &0).unwrap_or_default().horizon_days != request.settings.horizon_days {
+    if frame::settings(turn).horizon_days != request.settings.horizon_days {
         ari_watch::horizon_changed(turn);
     }
     turn.put(&SETTINGS, &0, &request.settings);

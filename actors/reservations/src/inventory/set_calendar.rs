@@ -14,7 +14,7 @@ use domain::{Currency, Date, Hotel, HotelId, RatePlanId, RoomType, RoomTypeId, R
 use super::calendar::{Calendar, check_bounds};
 use super::{ari_watch, calendar_history};
 use crate::frame::money_log::is_given_away;
-use crate::frame::{clock, settings_log};
+use crate::frame::{access, clock, settings_log};
 use crate::inventory::trees::LAST_CALENDAR_CHANGE;
 use crate::records::HOTELS;
 use crate::{Turn, events};
@@ -65,9 +65,7 @@ pub(super) fn apply(
 ) -> Result<(Vec<CalendarEdit>, CalendarOutcome), Refusal> {
     let stored = turn.get(&HOTELS, &request.hotel).ok_or(Refusal::NoSuchRoomType)?;
     let version = calendar_history::version(stored.version, turn.get(&LAST_CALENDAR_CHANGE, &request.hotel));
-    if request.expect.is_some_and(|expected| expected != version) {
-        return Err(Refusal::Changed);
-    }
+    access::require_version(version, request.expect)?;
     let hotel = stored.hotel;
     let mut by_type: BTreeMap<RoomTypeId, Vec<&CalendarEdit>> = BTreeMap::new();
     for edit in &request.edits {

@@ -12,12 +12,11 @@ use protocol::Timestamp;
 
 use crate::booking::{cancel, save};
 use crate::companies::counts;
-use crate::frame::clock;
 use crate::guests::trees::{GUEST_RESERVATIONS, GUESTS};
 use crate::hotel::put;
 use crate::records::timer::Timer;
 use crate::records::{BANK, HOTELS, RESERVATIONS};
-use crate::{Turn, guests};
+use crate::{Turn, frame, guests};
 
 /// The number of rows read per turn.
 const BATCH: usize = 100;
@@ -56,8 +55,7 @@ pub(crate) fn cancel_test_bookings(turn: &mut Turn<'_>, after: ReservationId) {
             continue;
         }
         // Read it again: an earlier cancellation in this batch may have changed its room.
-        let Some(mut reservation) = turn.get(&RESERVATIONS, &id) else { continue };
-        let now = clock::now(turn, reservation.hotel);
+        let Some((mut reservation, now)) = frame::load(turn, id) else { continue };
         release_guests(turn, &reservation, bank, now);
         reservation.origin.is_discarded = true;
         if holds_rooms(&reservation) {

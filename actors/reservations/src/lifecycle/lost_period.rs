@@ -11,7 +11,6 @@ use domain::{Date, Hotel, HotelId, Money, ReservationId, StayDates};
 use group::View;
 use protocol::{LostPeriod, Timestamp};
 
-use crate::Turn;
 use crate::booking::trees::RECONCILED;
 use crate::booking::{lost_booking, portal_pause};
 use crate::books::losses::{HotelLosses, LISTED_SECS, Losses};
@@ -22,6 +21,7 @@ use crate::invoices::trees::{INVOICE_SEQUENCE, LAST_INVOICE};
 use crate::records::timer::Timer;
 use crate::records::{BANK, HOTELS, INVOICES, RESERVATIONS, TEST_CLOCKS};
 use crate::rooms::trees::STAYS;
+use crate::{Turn, frame};
 
 /// The test clocks whose hotels get two days by their own time. The days of others close earlier.
 const TEST_CLOCKS_MAX: usize = 1_000;
@@ -148,7 +148,7 @@ pub(crate) fn end(turn: &mut Turn<'_>) {
 fn close(turn: &mut Turn<'_>, request: &CloseLostPeriod) -> Result<(), Refusal> {
     let (losses, own) = losses::of_hotel(turn, request.hotel);
     require_staff(turn, request.hotel, losses.lacks_data(own))?;
-    let hotel = turn.get(&HOTELS, &request.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    let hotel = frame::hotel(turn, request.hotel)?;
     // No refusals below this line.
 
     close_for(turn, &hotel);
@@ -159,7 +159,7 @@ fn close(turn: &mut Turn<'_>, request: &CloseLostPeriod) -> Result<(), Refusal> 
 fn report_missing(turn: &mut Turn<'_>, request: &ReportMissingData) -> Result<(), Refusal> {
     let hotel = request.hotel;
     require_staff(turn, hotel, false)?;
-    turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?;
+    frame::hotel(turn, hotel)?;
     // No refusals below this line.
 
     losses::renumber(turn, hotel);

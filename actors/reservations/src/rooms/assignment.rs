@@ -9,14 +9,13 @@ use contracts::reservations::{Night, Refusal, Reservation, Room, Stay, StayState
 use domain::{Date, HotelId, ReservationId, RoomId, RoomTypeId, StayDates};
 
 use super::{closures, layout, mark_dirty, vacancies};
-use crate::Turn;
 use crate::chart::segments::Row;
 use crate::chart::trees::Segment;
 use crate::chart::{chart_changes, segments};
 use crate::events::versions;
-use crate::frame::clock;
 use crate::records::{NO_ROOM, RESERVATIONS, ROOMS};
 use crate::rooms::trees::ROOM_COUNTS;
+use crate::{Turn, frame};
 
 /// How many days before and after the changed nights other stays may be moved or assigned.
 pub(super) const MARGIN_DAYS: i32 = 14;
@@ -346,9 +345,8 @@ fn fill_closed(
 }
 
 pub(super) fn announce_move(turn: &mut Turn<'_>, id: ReservationId) {
-    let Some(before) = turn.get(&RESERVATIONS, &id) else { return };
+    let Some((before, now)) = frame::load(turn, id) else { return };
     let mut after = before.clone();
-    let now = clock::now(turn, before.hotel);
     versions::next_version(&mut after, now);
     let of_stays = crate::events::stays::of_assignment(turn, &after, now);
     crate::events::stays::schedule_moves(turn, None, &after);

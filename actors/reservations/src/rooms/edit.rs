@@ -5,20 +5,19 @@ use std::collections::BTreeSet;
 use contracts::channels::RemoveFeedsOfRoom;
 use contracts::reservations::{
     AddRooms, Condition, InvalidField, ManagedHotel, NUMBERED_ROOMS_MAX, NightSet, PutHotel,
-    ROOM_NUMBER_CHARS_MAX, Refusal, RemoveRoom, ReplaceFeedKey, Room, SetCondition, UpdateRoom,
+    ROOM_NUMBER_CHARS_MAX, Refusal, RemoveRoom, ReplaceFeedKey, Room, SetCondition, Signature, UpdateRoom,
 };
 use contracts::scope;
 use domain::text::{is_blank, lower_case};
 use domain::{Date, HotelId, RoomId, RoomTypeId};
 
 use super::assignment::{fill_all, move_to, require_movable, stays_in};
-use super::{closures, delete, find, outages, save, save_all, signature, vacancies};
-use crate::Turn;
+use super::{closures, delete, find, open, outages, save, save_all, signature, vacancies};
 use crate::chart::segments::Row;
-use crate::frame::access::require_version;
 use crate::frame::admit;
 use crate::records::{FEEDS, ROOM_TYPES, ROOMS};
 use crate::rooms::trees::{ROOM_COUNTS, ROOM_NUMBERS};
+use crate::{Turn, frame};
 
 #[group::handler]
 fn add(turn: &mut Turn<'_>, request: AddRooms) -> Result<Vec<Room>, Refusal> {
@@ -68,12 +67,10 @@ fn add(turn: &mut Turn<'_>, request: AddRooms) -> Result<Vec<Room>, Refusal> {
 #[group::handler]
 fn update(turn: &mut Turn<'_>, request: UpdateRoom) -> Result<Room, Refusal> {
     let UpdateRoom { hotel, room, expect, number, room_type } = request;
-    let mut room = find(turn, hotel, room, scope::HOTEL_WRITE)?;
-    require_version(room.version, expect)?;
+    let (mut room, Signature { date: today, .. }) = open(turn, hotel, room, scope::HOTEL_WRITE, expect)?;
     let number = number.unwrap_or_else(|| room.number.clone());
     let room_type = room_type.unwrap_or(room.room_type);
     check(turn, hotel, Some(room.id), &number, room_type)?;
-    let today = signature(turn, hotel)?.date;
     let former_type = room.room_type;
     let stays = if room_type == former_type { None } else { Some(future_stays(turn, &room, today)?) };
     // No writes above this line, no refusals below it.
@@ -92,10 +89,8 @@ fn update(turn: &mut Turn<'_>, request: UpdateRoom) -> Result<Room, Refusal> {
 
 #[group::handler]
 fn remove(turn: &mut Turn<'_>, request: &RemoveRoom) -> Result<(), Refusal> {
-    let mut room = find(turn, request.hotel, request.room, scope::HOTEL_WRITE)?;
-    require_version(room.version, request.expect)?;
-    let today = signature(turn, room.hotel)?.date;
-    let stays = future_stays(turn, &room, today)?;
+    let (mut room, signature) = open(turn, request.hotel, request.room, scope::HOTEL_WRITE, request.expect)?;
+    let stays = future_stays(turn, &room, signature.date)?;
     // No writes above this line, no refusals below it.
     vacate(turn, &mut room, &stays);
     delete(turn, &room);
@@ -104,7 +99,7 @@ fn remove(turn: &mut Turn<'_>, request: &RemoveRoom) -> Result<(), Refusal> {
         turn.emit(room.hotel.0, RemoveFeedsOfRoom { hotel: room.hotel, room: room.id });
     }
     limit_to_doors(turn, room.hotel, room.room_type)?;
-    fill_all(turn, room.hotel, room.room_type, today);
+    fill_all(turn, room.hotel, room.room_type, signature.date);
     Ok(())
 }
 
@@ -112,7 +107,7 @@ fn remove(turn: &mut Turn<'_>, request: &RemoveRoom) -> Result<(), Refusal> {
 /// booked, which drops the turn's writes.
 fn limit_to_doors(turn: &mut Turn<'_>, hotel: HotelId, room_type: RoomTypeId) -> Result<(), Refusal> {
     let doors = turn.get(&ROOM_COUNTS, &(hotel, room_type)).unwrap_or(0) as u32;
-    let mut hotel = turn.get(&crate::records::HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    let mut hotel = frame::hotel(turn, hotel)?;
     let Some(own) = hotel.room_types.iter_mut().find(|own| own.id == room_type && own.rooms == doors + 1)
     else {
         return Ok(());
@@ -123,9 +118,7 @@ fn limit_to_doors(turn: &mut Turn<'_>, hotel: HotelId, room_type: RoomTypeId) ->
 
 #[group::handler]
 fn set_condition(turn: &mut Turn<'_>, request: &SetCondition) -> Result<Room, Refusal> {
-    let room = find(turn, request.hotel, request.room, scope::ROOMS_WRITE)?;
-    require_version(room.version, request.expect)?;
-    let condition_set = signature(turn, room.hotel)?;
+    let (room, condition_set) = open(turn, request.hotel, request.room, scope::ROOMS_WRITE, request.expect)?;
     let room = Room { version: room.version + 1, condition: request.condition, condition_set, ..room };
     save(turn, &room);
     Ok(room)

@@ -24,9 +24,9 @@ use domain::{HotelId, RoomId};
 
 use crate::chart::chart_changes;
 use crate::frame::{access, clock, zone};
-use crate::records::{HOTELS, ROOMS};
+use crate::records::ROOMS;
 use crate::rooms::trees::TAKEN_NIGHTS;
-use crate::{Turn, events};
+use crate::{Turn, events, frame};
 
 /// The room, if the caller has the scope at its hotel.
 pub(crate) fn find(turn: &Turn<'_>, hotel: HotelId, room: RoomId, scope: &str) -> Result<Room, Refusal> {
@@ -34,11 +34,24 @@ pub(crate) fn find(turn: &Turn<'_>, hotel: HotelId, room: RoomId, scope: &str) -
     turn.get(&ROOMS, &(hotel, room)).ok_or(Refusal::NoSuchRoom)
 }
 
+/// [`find`], for a command that expects a version. Also returns the [`signature`] of its change.
+fn open(
+    turn: &Turn<'_>,
+    hotel: HotelId,
+    room: RoomId,
+    scope: &str,
+    expect: Option<u32>,
+) -> Result<(Room, Signature), Refusal> {
+    let room = find(turn, hotel, room, scope)?;
+    access::require_version(room.version, expect)?;
+    Ok((room, signature(turn, hotel)?))
+}
+
 /// The caller and the time at a hotel.
 pub(crate) fn signature(turn: &Turn<'_>, hotel: HotelId) -> Result<Signature, Refusal> {
-    let hotel = turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    let hotel = frame::hotel(turn, hotel)?;
     let at = clock::now(turn, hotel.id);
-    let date = hotel.times.business_date(&zone::in_turn(turn, &hotel.time_zone), at);
+    let date = zone::business_date(turn, &hotel, at);
     Ok(Signature { by: turn.caller().effective_subject().to_owned(), at, date })
 }
 

@@ -3,18 +3,17 @@
 
 use contracts::reservations::{
     AddOutage, EndOutage, InvalidField, Nights, Outage, REASON_CHARS_MAX, Refusal, Room, RoomNights,
-    StayStatus,
+    Signature, StayStatus,
 };
 use contracts::scope;
 use domain::text::is_blank;
 use domain::{Date, Inventory};
 
 use super::assignment::{announce_move, fill_all, fill_around, move_to, require_movable, stays_in};
-use super::{closures, find, mark_dirty, save, signature};
+use super::{closures, mark_dirty, open, save};
 use crate::Turn;
 use crate::chart::segments;
 use crate::chart::segments::Row;
-use crate::frame::access::require_version;
 use crate::frame::clock;
 use crate::inventory::calendar::{Calendar, check_bounds};
 use crate::inventory::room_nights;
@@ -27,11 +26,8 @@ const OUTAGES_MAX: usize = 100;
 #[group::handler]
 fn add(turn: &mut Turn<'_>, request: AddOutage) -> Result<Room, Refusal> {
     let AddOutage { hotel, room, nights, reason, expect } = request;
-    let mut room = find(turn, hotel, room, scope::DESK_WRITE)?;
-    require_version(room.version, expect)?;
-    let signature = signature(turn, hotel)?;
-    let now = signature.at;
-    let today = signature.date;
+    let (mut room, signature) = open(turn, hotel, room, scope::DESK_WRITE, expect)?;
+    let Signature { at: now, date: today, .. } = signature;
     check_bounds(nights)?;
     check_reason(&reason)?;
     // A retry, because the first reply was lost.
@@ -99,9 +95,8 @@ fn displaced_stays(turn: &Turn<'_>, room: &Room, nights: Nights) -> Result<Vec<R
 
 #[group::handler]
 fn end(turn: &mut Turn<'_>, request: &EndOutage) -> Result<Room, Refusal> {
-    let mut room = find(turn, request.hotel, request.room, scope::DESK_WRITE)?;
-    require_version(room.version, request.expect)?;
-    let today = signature(turn, room.hotel)?.date;
+    let (mut room, signature) = open(turn, request.hotel, request.room, scope::DESK_WRITE, request.expect)?;
+    let today = signature.date;
     let is_open = |outage: &Outage| outage.nights.from == request.from && outage.nights.to >= today;
     // It has ended already.
     let Some(index) = room.outages.iter().position(is_open) else { return Ok(room) };

@@ -13,33 +13,30 @@ use protocol::Timestamp;
 use crate::booking::change::pending;
 use crate::booking::dues::{cash, collect, mandate};
 use crate::booking::sale::unpaid;
-use crate::booking::{confirm, extend_hold, find, lost_booking, record, save};
+use crate::booking::{amend, confirm, extend_hold, lost_booking, record, save};
 use crate::books::Books;
 use crate::folio::{Posting, refund};
-use crate::frame::clock;
 use crate::inventory::room_nights;
 use crate::inventory::room_nights::Rooms;
-use crate::{Effect, Occasion, Recipient, Turn};
+use crate::{Effect, Occasion, Recipient, Turn, frame};
 
 /// The bank has accepted the card, but the payment is still in progress. Extends the hold or pending change,
 /// at most once.
 #[group::handler]
 fn accepted(turn: &mut Turn<'_>, request: PaymentAccepted) {
-    let found =
-        find(turn, request.reservation).filter(|found| found.dues.open_payment == Some(request.payment));
-    let Some(before) = found else { return };
-    let for_change = before.pending_change().is_some_and(|change| change.payment == Some(request.payment));
-    let mut reservation = before.clone();
-    extend_hold(turn, &mut reservation, for_change);
-    if reservation != before {
-        save(turn, reservation, clock::now(turn, before.hotel));
-    }
+    amend(turn, request.reservation, |turn, reservation, _| {
+        if reservation.dues.open_payment == Some(request.payment) {
+            let for_change =
+                reservation.pending_change().is_some_and(|change| change.payment == Some(request.payment));
+            extend_hold(turn, reservation, for_change);
+        }
+    });
 }
 
 /// A payment failed: another attempt is allowed.
 #[group::handler]
 fn failed(turn: &mut Turn<'_>, request: PaymentFailed) {
-    let Some(mut reservation) = find(turn, request.reservation) else { return };
+    let Some((mut reservation, now)) = frame::load(turn, request.reservation) else { return };
     let was_open = reservation.dues.open_payment.take_if(|open| *open == request.payment).is_some();
     let was_charge = collect::is_charge(&reservation, request.payment);
     if !was_open && !was_charge {
@@ -48,7 +45,6 @@ fn failed(turn: &mut Turn<'_>, request: PaymentFailed) {
     if let Some(pending) = reservation.changes.pending.as_mut().filter(|_| was_open) {
         pending.change.payment = None;
     }
-    let now = clock::now(turn, reservation.hotel);
     record(&mut reservation, now, TimelineEvent::PaymentFailed);
     mandate::settle(&mut reservation, request.payment, 0);
     if was_charge {
@@ -62,14 +58,13 @@ fn failed(turn: &mut Turn<'_>, request: PaymentFailed) {
 #[group::handler]
 fn succeeded(turn: &mut Turn<'_>, request: PaymentSucceeded) {
     let PaymentSucceeded { reservation: id, payment, amount, .. } = request;
-    let Some(mut reservation) = find(turn, id) else {
+    let Some((mut reservation, now)) = frame::load(turn, id) else {
         return turn.emit(id.0, PaymentUnmatched { payment });
     };
     // A repeated event.
     if reservation.billing.payments.iter().any(|known| known.id == payment) {
         return;
     }
-    let now = clock::now(turn, reservation.hotel);
     if !receive(turn, &mut reservation, request, now) {
         refund::reject(turn, &mut reservation, payment, amount);
         record(&mut reservation, now, TimelineEvent::PaidTooLate);
@@ -196,7 +191,7 @@ fn confirm_hold(
 ) -> bool {
     if hold.status() == Status::Expired {
         let has_uses = crate::booking::sale::promotions::require_uses(turn, &hold.as_quote(), None).is_ok();
-        if hold.booker.erased_at.is_some() || !has_uses || !take_rooms_again(turn, hold) {
+        if hold.booker.erased_at.is_some() || !has_uses || !take_rooms_again(turn, hold, now) {
             return false;
         }
         record(hold, now, TimelineEvent::RoomsTakenAgain);
@@ -207,8 +202,7 @@ fn confirm_hold(
 
 /// Takes the rooms of an expired hold again, for all nights or for none. Restrictions are ignored, because
 /// the stay met them when it was held. Check-in must not be before the business date.
-fn take_rooms_again(turn: &mut Turn<'_>, reservation: &Reservation) -> bool {
-    let now = clock::now(turn, reservation.hotel);
+fn take_rooms_again(turn: &mut Turn<'_>, reservation: &Reservation, now: Timestamp) -> bool {
     let today = Posting::at(turn, reservation, now).today;
     let rooms = room_nights::of_nights(reservation.kept_nights());
     let held = lost_booking::taken(turn, reservation.hotel, reservation.id);
@@ -228,8 +222,7 @@ fn take_rooms_again(turn: &mut Turn<'_>, reservation: &Reservation) -> bool {
 /// A refund was started, succeeded or failed.
 #[group::handler]
 fn refund_changed(turn: &mut Turn<'_>, request: RefundChanged) {
-    let Some(mut reservation) = find(turn, request.reservation) else { return };
-    let now = clock::now(turn, reservation.hotel);
+    let Some((mut reservation, now)) = frame::load(turn, request.reservation) else { return };
     let before = reservation.clone();
     super::dispute::record_reported(turn, &mut reservation, request.payment, request.sums, now);
     Posting::at(turn, &reservation, now).refunds(

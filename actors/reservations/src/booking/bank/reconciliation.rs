@@ -21,7 +21,7 @@ use crate::Turn;
 use crate::booking::dues::collect;
 use crate::booking::indexes::PAID;
 use crate::booking::trees::{CARD_GENERATIONS, RECONCILED};
-use crate::booking::{cancel_open_payment, find, record, release_rooms, save, set_state};
+use crate::booking::{cancel_open_payment, find, is_active, record, release_rooms, save, set_state};
 use crate::folio::agreement::{Difference, difference};
 use crate::folio::{Posting, refund};
 use crate::frame::clock;
@@ -141,12 +141,12 @@ pub(in crate::booking) fn write_recovery_record(
 fn is_hidden_from_bank(before: &Reservation, after: &Reservation) -> bool {
     let terms = |reservation: &Reservation| (reservation.dates(), reservation.booked_total());
     let by_card = |of: &Reservation| of.accepted_payments().filter(|paid| paid.method.is_none()).count();
-    let is_active = matches!(after.status(), Status::Confirmed | Status::CheckedIn);
     let is_settled_at_desk =
         after.due_from_guest() < before.due_from_guest() && by_card(before) == by_card(after);
     let no_shows =
         |of: &Reservation| of.stays.iter().filter(|stay| stay.state.status() == StayStatus::NoShow).count();
-    is_settled_at_desk || is_active && (terms(before) != terms(after) || no_shows(before) > no_shows(after))
+    is_settled_at_desk
+        || is_active(after) && (terms(before) != terms(after) || no_shows(before) > no_shows(after))
 }
 
 fn fees(reservation: &Reservation) -> i64 {

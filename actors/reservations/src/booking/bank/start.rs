@@ -14,14 +14,13 @@ use crate::booking::sale::{hold_limits, unpaid};
 use crate::booking::{find, save};
 use crate::frame::{access, clock, zone};
 use crate::hotel::limits::{AMOUNT_MAX, VALUE_DATE_YEARS_MAX, is_value_date};
-use crate::records::HOTELS;
 use crate::{Turn, frame};
 
 #[group::handler]
 fn by_card(turn: &mut Turn<'_>, request: StartPayment) -> Result<PaymentOpening, Refusal> {
-    let found = find(turn, request.reservation)
-        .filter(|found| access::may_reach(turn.caller(), found, scope::RESERVATIONS_READ));
-    let reservation = found.ok_or(Refusal::NoSuchReservation)?;
+    let may_pay =
+        |reservation: &Reservation| access::may_reach(turn.caller(), reservation, scope::RESERVATIONS_READ);
+    let reservation = find(turn, request.reservation).filter(may_pay).ok_or(Refusal::NoSuchReservation)?;
     if let Err(field) = request.check() {
         return Ok(PaymentOpening::Refused(payments::Refusal::Invalid(field)));
     }
@@ -41,21 +40,16 @@ fn by_card(turn: &mut Turn<'_>, request: StartPayment) -> Result<PaymentOpening,
 #[group::handler]
 fn at_hotel(turn: &mut Turn<'_>, request: &RecordPayment) -> Result<PaymentOpening, Refusal> {
     let RecordPayment { reservation, method, amount, value_date, mode, invoice, payer } = *request;
-    let found =
-        find(turn, reservation).filter(|found| staff_may(turn.caller(), found.hotel, scope::BILLING_WRITE));
-    let reservation = found.ok_or(Refusal::NoSuchReservation)?;
+    let may_bill =
+        |reservation: &Reservation| staff_may(turn.caller(), reservation.hotel, scope::BILLING_WRITE);
+    let reservation = find(turn, reservation).filter(may_bill).ok_or(Refusal::NoSuchReservation)?;
     if let Err(field) = check_entry(turn, &reservation, amount, value_date) {
         return Ok(PaymentOpening::Refused(payments::Refusal::Invalid(field)));
     }
     let by = turn.caller().effective_subject().to_owned();
     let is_erased = reservation.booker.erased_at.is_some();
-    Ok(start(
-        turn,
-        reservation,
-        amount,
-        payer,
-        Tender::AtHotel { method, mode, invoice, by, value_date, is_erased },
-    ))
+    let tender = Tender::AtHotel { method, mode, invoice, by, value_date, is_erased };
+    Ok(start(turn, reservation, amount, payer, tender))
 }
 
 /// Opens the payment of the other booking. The credit leaves its own booking when `payments` reports the payout.
@@ -125,10 +119,9 @@ fn check_entry(
         }
     }
     if let Some(date) = value_date {
-        let row = turn.get(&HOTELS, &reservation.hotel).expect("a reservation's hotel is never removed");
+        let hotel = frame::booked_hotel(turn, reservation);
         // The calendar's date, which is ahead of the business date until the night audit.
-        let today =
-            zone::today(&zone::in_turn(turn, &row.hotel.time_zone), clock::now(turn, reservation.hotel));
+        let today = zone::date_at(turn, &hotel.time_zone, clock::now(turn, hotel.id));
         if !is_value_date(date, today) {
             return Err(InvalidField::ValueDate { years_max: VALUE_DATE_YEARS_MAX.into() });
         }

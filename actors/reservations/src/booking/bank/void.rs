@@ -3,23 +3,20 @@
 use contracts::payments::Tender;
 use contracts::reservations::{PaymentVoided, ReplacingPayment};
 
-use crate::Turn;
 use crate::booking::dues::open;
-use crate::booking::{find, save};
+use crate::booking::save;
 use crate::folio::{Posting, receipt};
-use crate::frame::clock;
-use crate::records::HOTELS;
+use crate::{Turn, frame};
 
 /// Reverses the payment's lines, and opens any replacement in the same turn, so that no crash can lose the money.
 #[group::handler]
 fn voided(turn: &mut Turn<'_>, request: PaymentVoided) {
     let PaymentVoided { reservation: id, payment, by, reason, replacement } = request;
-    let Some(mut reservation) = find(turn, id) else { return };
+    let Some((mut reservation, now)) = frame::load(turn, id) else { return };
     // A repeated event finds it voided.
     let Some(old) = reservation.accepted_payments().find(|known| known.id == payment).copied() else {
         return;
     };
-    let now = clock::now(turn, reservation.hotel);
     let is_erased = reservation.booker.erased_at.is_some();
     let since = reservation.folio.lines.len();
     Posting::at(turn, &reservation, now).void(&mut reservation, payment);
@@ -29,14 +26,13 @@ fn voided(turn: &mut Turn<'_>, request: PaymentVoided) {
         line.reason.clone_from(&reason);
     }
     if let Some(ReplacingPayment { method, mode, by, payer }) = replacement {
-        let row = turn.get(&HOTELS, &reservation.hotel).expect("a reservation's hotel is never removed");
+        let hotel = frame::booked_hotel(turn, &reservation);
         // Only cash is rounded.
         let write_offs = reservation.folio.lines[since..].iter().filter(|line| line.item.is_write_off());
         let exact = old.captured + write_offs.map(|line| line.amount).sum::<i64>();
-        let was_rounded =
-            old.method.is_some_and(|old| old.is_cash()) && row.hotel.in_cash(exact) == old.captured;
+        let was_rounded = old.method.is_some_and(|old| old.is_cash()) && hotel.in_cash(exact) == old.captured;
         let amount = if was_rounded && exact > 0 { exact } else { old.captured };
-        let payable = receipt::of_folio(&reservation, amount, payer, &row.hotel);
+        let payable = receipt::of_folio(&reservation, amount, payer, &hotel);
         let tender =
             Tender::AtHotel { method, mode, invoice: old.invoice, by, value_date: old.value_date, is_erased };
         // The guest may be paying by card at this moment. That payment stays the open one.

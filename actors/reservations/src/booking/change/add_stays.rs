@@ -1,13 +1,13 @@
 //! Adds rooms to a reservation. This is a change that keeps all existing parts and appends those of an offer
 //! for a new booking.
 
-use contracts::reservations::{AddStays, InvalidField, PaymentSchedule, Quote, Refusal, Reservation, Status};
+use contracts::reservations::{AddStays, InvalidField, PaymentSchedule, Quote, Refusal, Reservation};
 
 use super::{CHANGES_MAX, check_sold, check_stay_count, kept_nights, pending, take_effect, terms};
 use crate::blocks::pick_up;
 use crate::booking::sale::hold::check_quote;
 use crate::booking::sale::promotions;
-use crate::booking::{check_guest_name, require_guest, save};
+use crate::booking::{check_guest_name, is_active, require_guest, require_status, save};
 use crate::folio::Posting;
 use crate::frame::access::require_version;
 use crate::inventory::room_nights;
@@ -55,10 +55,7 @@ fn add_stays(turn: &mut Turn<'_>, request: AddStays) -> Result<Reservation, Refu
 }
 
 fn check(reservation: &Reservation, added: &Quote) -> Result<(), Refusal> {
-    let status = reservation.status();
-    if !matches!(status, Status::Confirmed | Status::CheckedIn) {
-        return Err(Refusal::WrongStatus { status });
-    }
+    require_status(reservation, is_active)?;
     require_guest(reservation)?;
     check_quote(added, 0)?;
     if added.parts().iter().any(|part| part.is_kept) {

@@ -14,7 +14,6 @@ use crate::booking::save;
 use crate::folio::{Posting, split};
 use crate::frame::access;
 use crate::inventory::room_nights;
-use crate::records::HOTELS;
 use crate::{Turn, frame};
 
 pub(crate) fn cancel_room(turn: &mut Turn<'_>, request: &CancelRoom) -> Result<ChangedReservation, Refusal> {
@@ -25,7 +24,7 @@ pub(crate) fn cancel_room(turn: &mut Turn<'_>, request: &CancelRoom) -> Result<C
     {
         return Ok(ChangedReservation { reservation: found, change: *change });
     }
-    let hotel = turn.get(&HOTELS, &found.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    let hotel = frame::hotel(turn, found.hotel)?;
     access::require_version(found.version, request.expect)?;
     let mut reservation = split::for_change(found, Some(request.stay))?;
     let is_staff = access::is_desk(turn.caller(), hotel.id);

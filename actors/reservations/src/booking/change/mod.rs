@@ -31,7 +31,7 @@ use crate::frame::{access, zone};
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
 use crate::inventory::room_nights;
-use crate::records::{HOTELS, ROOM_TYPES, SETTINGS};
+use crate::records::ROOM_TYPES;
 use crate::{Occasion, Turn, folio, frame};
 
 /// The maximum number of changes to a confirmed reservation.
@@ -43,7 +43,7 @@ pub(crate) fn change_stay(turn: &mut Turn<'_>, request: ChangeStay) -> Result<Ch
     if let Some(change) = made(&found, quote, keep_price) {
         return Ok(ChangedReservation { reservation: found, change });
     }
-    let hotel = turn.get(&HOTELS, &found.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    let hotel = frame::hotel(turn, found.hotel)?;
     access::require_version(found.version, request.expect)?;
     let mut reservation = split::for_change(found, quote.changed_room).map_err(|_| Refusal::OfferExpired)?;
     let by_staff = access::is_desk(turn.caller(), reservation.hotel);
@@ -178,7 +178,7 @@ fn check_sold(
     if !same_rate && !is_of_block && !facts.sells(quote.rate_plan) {
         return Err(Refusal::Inactive);
     }
-    let horizon_days = turn.get(&SETTINGS, &0).unwrap_or_default().horizon_days;
+    let horizon_days = frame::settings(turn).horizon_days;
     let stay = quote.stay;
     let time_zone = zone::in_turn(turn, &facts.time_zone);
     let today = facts.times.business_date(&time_zone, now);

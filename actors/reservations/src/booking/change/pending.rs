@@ -7,19 +7,18 @@ use domain::{Money, PaymentId};
 use protocol::Timestamp;
 
 use super::take_effect;
-use crate::Turn;
 use crate::booking::record;
 use crate::booking::sale::hold_limits;
 use crate::booking::sale::hold_limits::End;
 use crate::frame::clock::HotelClock;
 use crate::inventory::room_nights;
-use crate::records::SETTINGS;
 use crate::records::timer::Timer;
+use crate::{Turn, frame};
 
 /// Holds a change until it is paid. The caller has taken the rooms.
 pub(super) fn begin(turn: &mut Turn<'_>, reservation: &mut Reservation, change: StayChange) {
     let clock = HotelClock::of(turn, reservation.hotel);
-    let expires_at = clock.now.plus_secs(turn.get(&SETTINGS, &0).unwrap_or_default().hold_secs.into());
+    let expires_at = clock.now.plus_secs(frame::settings(turn).hold_secs.into());
     let change = StayChange { status: ChangeStatus::AwaitingPayment, expires_at: Some(expires_at), ..change };
     reservation.changes.pending = Some(Box::new(PendingChange { change, extended: false }));
     record(reservation, clock.now, TimelineEvent::ChangeHeld);

@@ -14,13 +14,11 @@ use protocol::Timestamp;
 
 use super::{mandate, open};
 use crate::booking::trees::{POSTPONED, RECONCILED};
-use crate::booking::{cancel_open_payment, find, mail, mail_guest, record, save};
+use crate::booking::{amend, cancel_open_payment, is_active, mail, mail_guest, record, require_status, save};
 use crate::books::losses;
 use crate::books::state::HELD_CHARGES;
 use crate::folio::{Posting, receipt};
-use crate::frame::clock::HotelClock;
 use crate::frame::{clock, zone};
-use crate::records::HOTELS;
 use crate::records::timer::Timer;
 use crate::{Occasion, Turn, frame};
 
@@ -32,7 +30,7 @@ const LINK_INTERVAL_SECS: i64 = 60;
 
 /// Sets the timers for the collections of a reservation that are due after an instant.
 pub(crate) fn schedule(turn: &mut Turn<'_>, reservation: &Reservation, after: Timestamp) {
-    let goes_on = matches!(reservation.status(), Status::Confirmed | Status::CheckedIn);
+    let goes_on = is_active(reservation);
     let mut times: std::collections::BTreeSet<_> =
         reservation.parts.iter().filter_map(|part| part.payment.charge_at).filter(|_| goes_on).collect();
     // A no-show can be undone until then.
@@ -40,12 +38,7 @@ pub(crate) fn schedule(turn: &mut Turn<'_>, reservation: &Reservation, after: Ti
         times.extend(no_shows_final_at(reservation));
     }
     for at in times.into_iter().filter(|at| *at > after) {
-        HotelClock::of(turn, reservation.hotel).schedule(
-            turn,
-            at,
-            reservation.id,
-            Timer::Collect(reservation.id),
-        );
+        clock::schedule(turn, reservation, at, Timer::Collect);
     }
 }
 
@@ -54,16 +47,13 @@ pub(crate) fn wake(turn: &mut Turn<'_>, id: ReservationId) {
     if turn.has(&POSTPONED, &id) {
         turn.remove(&POSTPONED, &id);
     }
-    let Some(before) = find(turn, id) else { return };
-    let mut reservation = before.clone();
-    let now = clock::now(turn, before.hotel);
-    collect(turn, &mut reservation, now);
-    if turn.has(&HELD_CHARGES, &(before.hotel, id)) && !losses::charges_wait(turn, before.hotel) {
-        turn.remove(&HELD_CHARGES, &(before.hotel, id));
-    }
-    if reservation != before {
-        save(turn, reservation, now);
-    }
+    amend(turn, id, |turn, reservation, now| {
+        collect(turn, reservation, now);
+        let held = (reservation.hotel, id);
+        if turn.has(&HELD_CHARGES, &held) && !losses::charges_wait(turn, reservation.hotel) {
+            turn.remove(&HELD_CHARGES, &held);
+        }
+    });
 }
 
 /// Collects the amount that is overdue, if any is. The caller saves the reservation.
@@ -134,19 +124,16 @@ pub(in crate::booking) fn resume(turn: &mut Turn<'_>) {
 /// `payments` has not made a charge, because data was lost.
 #[group::handler]
 fn postponed(turn: &mut Turn<'_>, request: ChargePostponed) {
-    let Some(before) = find(turn, request.reservation) else { return };
-    let mut reservation = before.clone();
-    reservation.dues.open_payment.take_if(|open| *open == request.payment);
-    if is_charge(&reservation, request.payment) {
-        reservation.dues.collection = None;
-        mandate::settle(&mut reservation, request.payment, 0);
-        turn.put(&POSTPONED, &reservation.id, &());
-        // The reconciliation may have caught up meanwhile.
-        wait(turn, reservation.id);
-    }
-    if reservation != before {
-        save(turn, reservation, clock::now(turn, before.hotel));
-    }
+    amend(turn, request.reservation, |turn, reservation, _| {
+        reservation.dues.open_payment.take_if(|open| *open == request.payment);
+        if is_charge(reservation, request.payment) {
+            reservation.dues.collection = None;
+            mandate::settle(reservation, request.payment, 0);
+            turn.put(&POSTPONED, &reservation.id, &());
+            // The reconciliation may have caught up meanwhile.
+            wait(turn, reservation.id);
+        }
+    });
 }
 
 fn can_be_undone(reservation: &Reservation, now: Timestamp) -> bool {
@@ -193,7 +180,7 @@ pub(in crate::booking) fn request(
     reason: RequestReason,
     now: Timestamp,
 ) {
-    let today = zone::today(&zone::in_turn(turn, &reservation.time_zone), now);
+    let today = zone::date_at(turn, &reservation.time_zone, now);
     // The guests may never have come. The night audit has a task for it.
     if reason != RequestReason::Staff && today >= reservation.departure() && reservation.is_in_doubt() {
         reservation.dues.collection.take_if(|open| matches!(open, Collection::Charging { .. }));
@@ -284,7 +271,7 @@ fn request_payment(turn: &mut Turn<'_>, command: &RequestPayment) -> Result<Rese
     if reservation.booker.guest.email.is_none() {
         return Err(Refusal::Invalid(InvalidField::NoEmail));
     }
-    let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    let hotel = frame::hotel(turn, reservation.hotel)?;
     // Once the stay is paid, a link is for the rest of the bill.
     let is_paid = reservation.totals().due_for_stay == 0 && reservation.payment_request().is_none();
     let deposit = deposit_by_card(&reservation).filter(|_| reservation.payment_request().is_none());
@@ -311,7 +298,7 @@ fn retry_charge(turn: &mut Turn<'_>, command: &RetryCharge) -> Result<Reservatio
     let (mut reservation, now) = open_idle(turn, command)?;
     let amount = match command.amount {
         Some(_) => {
-            let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+            let hotel = frame::hotel(turn, reservation.hotel)?;
             receipt::payable(&reservation, &hotel, command.amount, false, Some(Payer::Booker))
                 .map_err(Refusal::NotPayable)?
                 .amount
@@ -376,9 +363,7 @@ fn open_idle(
 ) -> Result<(Reservation, Timestamp), Refusal> {
     let (reservation, now) = frame::open(turn, command)?;
     crate::booking::require_guest(&reservation)?;
-    if !reservation.was_confirmed() {
-        return Err(Refusal::WrongStatus { status: reservation.status() });
-    }
+    require_status(&reservation, Reservation::was_confirmed)?;
     require_idle(&reservation)?;
     Ok((reservation, now))
 }

@@ -6,18 +6,17 @@ use contracts::reservations::{
 use domain::Percent;
 
 use super::collect::require_idle;
-use super::postings::open;
+use super::postings::open_folio;
 use crate::blocks::pick_up;
 use crate::booking::{author, save};
 use crate::folio::Posting;
 use crate::frame::access;
 use crate::records::{BLOCKS, COMPANIES};
-use crate::{Turn, companies, frame};
+use crate::{Turn, companies};
 
 #[group::handler]
 fn set_company(turn: &mut Turn<'_>, request: &SetCompany) -> Result<Reservation, Refusal> {
-    let (before, now) = frame::open(turn, request)?;
-    let posting = open(turn, &before, now)?;
+    let (before, posting) = open_folio(turn, request)?;
     let mut after = before.clone();
     (after.billing.company, after.billing.commission) = (request.company, Percent::default());
     let mut wanted = Routing::default();

@@ -14,10 +14,10 @@ use super::postings::{once, open, sign};
 use crate::chart::segments;
 use crate::chart::segments::Row;
 use crate::hotel::queries::{business_date, hotel};
-use crate::records::{HOTELS, RESERVATIONS, ROOMS};
+use crate::records::{RESERVATIONS, ROOMS};
 use crate::rooms::assignment::stays_in;
 use crate::rooms::queries::PAST_DAYS;
-use crate::{Turn, folio, rooms};
+use crate::{Turn, folio, frame, rooms};
 
 #[group::handler]
 fn get(view: &View<'_>, caller: &Principal, request: &GetMinibar) -> Result<Vec<MinibarStay>, Refusal> {
@@ -85,7 +85,7 @@ fn find(
     let rows = stays_in(turn, &room, today.plus_days(-PAST_DAYS), today.plus_days(1));
     let found = rows.into_iter().find(|row| row.1.from == first_night && is_chargeable(row, today));
     let ((.., id, stay), _) = found.ok_or(Refusal::NoSuchStay)?;
-    let hotel = turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    let hotel = frame::hotel(turn, hotel)?;
     Ok((hotel, turn.get(&RESERVATIONS, &id).ok_or(Refusal::NoSuchStay)?, stay))
 }
 

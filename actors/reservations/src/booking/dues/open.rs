@@ -5,11 +5,10 @@ use contracts::reservations::{Payer, Reservation, TimelineEvent};
 use domain::{Money, PaymentId};
 use protocol::Timestamp;
 
-use crate::Turn;
 use crate::booking::record;
 use crate::booking::trees::CARD_GENERATIONS;
 use crate::folio::receipt;
-use crate::records::HOTELS;
+use crate::{Turn, frame};
 
 /// The subject of a new payment, if `amount` is due.
 pub(in crate::booking) fn payable(
@@ -19,7 +18,7 @@ pub(in crate::booking) fn payable(
     payer: Option<Payer>,
     tender: &Tender,
 ) -> Result<Payable, NotPayable> {
-    let hotel = turn.get(&HOTELS, &reservation.hotel).expect("a reservation's hotel is never removed").hotel;
+    let hotel = frame::booked_hotel(turn, reservation);
     if let Tender::AtHotel { method, .. } = tender {
         NotPayable::check_method(&hotel, *method)?;
     }

@@ -8,16 +8,15 @@ use contracts::reservations::{
 };
 
 use super::collect::require_idle;
-use super::postings::open;
+use super::postings::open_folio;
+use crate::Turn;
 use crate::booking::{author, save};
 use crate::folio::Posting;
 use crate::records::COMPANIES;
-use crate::{Turn, frame};
 
 #[group::handler]
 fn move_lines(turn: &mut Turn<'_>, request: &MoveLines) -> Result<Reservation, Refusal> {
-    let (before, now) = frame::open(turn, request)?;
-    let posting = open(turn, &before, now)?;
+    let (before, posting) = open_folio(turn, request)?;
     require_known(turn, &before, request.payer)?;
     let charges = before.folio.standing().filter(|(_, line)| line.item.is_charge());
     let (charges, mut chosen): (BTreeSet<_>, BTreeSet<u32>) =
@@ -52,8 +51,7 @@ fn move_lines(turn: &mut Turn<'_>, request: &MoveLines) -> Result<Reservation, R
 
 #[group::handler]
 fn split_line(turn: &mut Turn<'_>, request: &SplitLine) -> Result<Reservation, Refusal> {
-    let (before, now) = frame::open(turn, request)?;
-    let posting = open(turn, &before, now)?;
+    let (before, posting) = open_folio(turn, request)?;
     let number = before.folio.latest_copy(request.line);
     let line = before.folio.line(number).ok_or(Refusal::NoSuchLine)?;
     let payer = request.payer.unwrap_or(line.payer);
@@ -86,8 +84,7 @@ fn split_line(turn: &mut Turn<'_>, request: &SplitLine) -> Result<Reservation, R
 
 #[group::handler]
 fn set_routing(turn: &mut Turn<'_>, request: &SetRouting) -> Result<Reservation, Refusal> {
-    let (before, now) = frame::open(turn, request)?;
-    let posting = open(turn, &before, now)?;
+    let (before, posting) = open_folio(turn, request)?;
     for paid_by in [request.routing.rooms, request.routing.others] {
         if let PaidBy::Company(company) = paid_by {
             require_known(turn, &before, Payer::Company(company))?;

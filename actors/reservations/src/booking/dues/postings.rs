@@ -10,7 +10,7 @@ use contracts::scope;
 use domain::text::is_blank;
 use domain::{Article, BookedExtra, Date, Extra, ExtraId, ExtraTax, Hotel, Money, Percent};
 use group::View;
-use protocol::Principal;
+use protocol::{OnRecord, Principal, Timestamp};
 
 use super::collect::require_idle;
 use super::discounts;
@@ -21,7 +21,7 @@ use crate::folio::Posting;
 use crate::folio::payment::leave_to_staff;
 use crate::frame::{access, money_log};
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
-use crate::records::{HOTELS, RESERVATIONS};
+use crate::records::RESERVATIONS;
 use crate::{Turn, folio, frame};
 
 const INVALID_REASON: Refusal = Refusal::Invalid(InvalidField::Reason { chars_max: REASON_CHARS_MAX as u32 });
@@ -29,7 +29,7 @@ const INVALID_REASON: Refusal = Refusal::Invalid(InvalidField::Reason { chars_ma
 #[group::handler]
 fn post_line(turn: &mut Turn<'_>, request: PostLine) -> Result<PostedLine, Refusal> {
     let (mut reservation, now) = frame::open(turn, &request)?;
-    let hotel = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    let hotel = frame::hotel(turn, reservation.hotel)?;
     // Before all checks of the state: a repeat may come after the guest has left.
     if let Some(number) = posted_before(turn, &reservation, &request)? {
         return Ok(PostedLine { reservation, number });
@@ -208,11 +208,20 @@ fn get_line(view: &View<'_>, caller: &Principal, request: &GetFolioLine) -> Resu
     })
 }
 
+/// [`frame::open`], for a command that posts to the folio.
+pub(super) fn open_folio(
+    turn: &Turn<'_>,
+    command: &impl OnRecord,
+) -> Result<(Reservation, Posting), Refusal> {
+    let (reservation, now) = frame::open(turn, command)?;
+    open(turn, &reservation, now).map(|posting| (reservation, posting))
+}
+
 /// Refuses a reservation whose folio takes no further lines.
 pub(in crate::booking) fn open(
     turn: &Turn<'_>,
     reservation: &Reservation,
-    now: protocol::Timestamp,
+    now: Timestamp,
 ) -> Result<Posting, Refusal> {
     require_guest(reservation)?;
     open_for_corrections(turn, reservation, now)
@@ -222,7 +231,7 @@ pub(in crate::booking) fn open(
 pub(super) fn open_for_corrections(
     turn: &Turn<'_>,
     reservation: &Reservation,
-    now: protocol::Timestamp,
+    now: Timestamp,
 ) -> Result<Posting, Refusal> {
     if !reservation.was_confirmed() && reservation.folio.lines.is_empty() {
         return Err(Refusal::WrongStatus { status: reservation.status() });

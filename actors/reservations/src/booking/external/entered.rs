@@ -13,24 +13,21 @@ use domain::{Hotel, Money};
 use super::Recorder;
 use super::channel::base;
 use crate::booking::indexes::BY_EXTERNAL_ID;
-use crate::booking::{find, record, require_guest, save};
+use crate::booking::{find, record, require_guest, require_status, save};
 use crate::folio::Posting;
 use crate::frame::{access, money_log};
 use crate::hotel::limits::AMOUNT_MAX;
-use crate::records::HOTELS;
 use crate::{Turn, companies, frame};
 
 #[group::handler]
 fn set_portal(turn: &mut Turn<'_>, request: &SetPortal) -> Result<Reservation, Refusal> {
     let (before, now) = frame::open(turn, request)?;
     require_guest(&before)?;
-    if !before.was_confirmed() {
-        return Err(Refusal::WrongStatus { status: before.status() });
-    }
+    require_status(&before, Reservation::was_confirmed)?;
     if !before.may_set_portal() {
         return Err(Refusal::Invalid(InvalidField::SourceFixed));
     }
-    let hotel = turn.get(&HOTELS, &before.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    let hotel = frame::hotel(turn, before.hotel)?;
     let mut reservation = before.clone();
     mark_stays(&mut reservation);
     match &request.portal {

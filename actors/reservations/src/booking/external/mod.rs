@@ -33,9 +33,9 @@ use crate::folio::portal::keep_fee;
 use crate::frame::{access, clock, zone};
 use crate::inventory::room_nights;
 use crate::inventory::room_nights::Rooms;
-use crate::records::{COMPANIES, HOTELS, RESERVATIONS, ROOMS};
+use crate::records::{COMPANIES, RESERVATIONS, ROOMS};
 use crate::rooms::trees::ROOM_NUMBERS;
-use crate::{Effect, Occasion, Recipient, Turn, companies, hotel};
+use crate::{Effect, Occasion, Recipient, Turn, companies, frame, hotel};
 
 #[group::handler]
 fn record_reservations(turn: &mut Turn<'_>, request: RecordReservations) -> Result<Vec<Recorded>, Refusal> {
@@ -45,7 +45,7 @@ fn record_reservations(turn: &mut Turn<'_>, request: RecordReservations) -> Resu
 
 /// Records reservations without checking the caller's rights.
 pub(crate) fn record_all(turn: &mut Turn<'_>, request: RecordReservations) -> Result<Vec<Recorded>, Refusal> {
-    let hotel = turn.get(&HOTELS, &request.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    let hotel = frame::hotel(turn, request.hotel)?;
     let zone = zone::in_turn(turn, &hotel.time_zone);
     let now = clock::now(turn, hotel.id);
     let mut quotes = Vec::new();

@@ -25,7 +25,7 @@ pub(crate) fn insert(
     let id = reservation.id;
     let clock = HotelClock::of(turn, reservation.hotel);
     let now = clock.now;
-    let today = zone::today(&zone::in_turn(turn, &reservation.time_zone), now);
+    let today = zone::date_at(turn, &reservation.time_zone, now);
     for (stay, registration) in entries {
         // A lenient check: since the registration, the party may have shrunk or the hotel may require other
         // details.

@@ -9,6 +9,7 @@ use group::View;
 use protocol::Principal;
 
 use super::pages::{check_in_of, position_by_check_in};
+use crate::booking::is_active;
 use crate::booking::visible::reservation;
 use crate::frame::access;
 use crate::guests::trees::{GUEST_RESERVATIONS, GUESTS, MERGED_GUESTS};
@@ -57,6 +58,5 @@ pub(super) fn current(view: &View<'_>, guest: GuestId, today: Date) -> Vec<Reser
     };
     // Guests can stay past their check-out date.
     let overstayed = read(true, 1).into_iter().filter(|found| found.status() == Status::CheckedIn);
-    let is_open = |found: &Reservation| matches!(found.status(), Status::Confirmed | Status::CheckedIn);
-    overstayed.chain(read(false, COMING_MAX).into_iter().filter(is_open)).collect()
+    overstayed.chain(read(false, COMING_MAX).into_iter().filter(is_active)).collect()
 }

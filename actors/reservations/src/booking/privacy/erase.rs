@@ -14,10 +14,9 @@ use protocol::{Personal, Timestamp, Urgency};
 use super::holds;
 use crate::booking::links::replace_link;
 use crate::booking::{find, register, save};
-use crate::frame::clock;
 use crate::guests::trees::GUESTS;
 use crate::records::{BLOCKS, COMPANIES, INVOICES, period};
-use crate::{Turn, guests};
+use crate::{Turn, frame, guests};
 
 /// How much of a reservation is erased.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -140,10 +139,9 @@ pub(super) fn past_retention(
 
 #[group::handler]
 fn erase_guest(turn: &mut Turn<'_>, request: &EraseGuest) {
-    let Some(mut reservation) = find(turn, request.reservation) else { return };
+    let Some((mut reservation, now)) = frame::load(turn, request.reservation) else { return };
     let id = reservation.id;
     let (hotel, booker) = (reservation.hotel, reservation.booker.guest_id);
-    let now = clock::now(turn, hotel);
     let urgency = request.cause.urgency();
     let is_retention = matches!(request.cause, ErasureCause::Retention(_));
     let extent = match request.cause {

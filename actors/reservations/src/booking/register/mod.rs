@@ -15,11 +15,13 @@ use jiff::tz::TimeZone;
 use protocol::Timestamp;
 
 use crate::booking::trees::REGISTER;
-use crate::booking::{find, has_mail_text, keys, mail_guest, record_for, require_guest, save};
+use crate::booking::{
+    find, has_mail_text, keys, mail_guest, record_for, require_guest, require_status, save,
+};
 use crate::frame::clock::HotelClock;
 use crate::frame::{access, clock, zone};
+use crate::records::RESERVATIONS;
 use crate::records::timer::Timer;
-use crate::records::{HOTELS, RESERVATIONS};
 use crate::{Occasion, Turn, frame};
 
 /// How long before arrival the invitation is sent. Guests who book later find the form on their booking's page.
@@ -30,9 +32,7 @@ fn register(turn: &mut Turn<'_>, request: Register) -> Result<Reservation, Refus
     let (mut reservation, now) = frame::open(turn, &request)?;
     let Register { stay: number, mut registration, arrival, .. } = request;
     require_guest(&reservation)?;
-    if reservation.state != State::Confirmed {
-        return Err(Refusal::WrongStatus { status: reservation.status() });
-    }
+    require_status(&reservation, |reservation| reservation.state == State::Confirmed)?;
     let stay = reservation.stay(number).ok_or(Refusal::NoSuchStay)?;
     // After check-in only the front desk can make corrections, because it has seen the guests' documents.
     let is_open = stay.state == StayState::Expected
@@ -40,11 +40,11 @@ fn register(turn: &mut Turn<'_>, request: Register) -> Result<Reservation, Refus
     if !is_open {
         return Err(Refusal::WrongStayStatus { status: stay.state.status() });
     }
-    let settings = turn.get(&HOTELS, &reservation.hotel).ok_or(Refusal::NoSuchHotel)?.hotel.guest_register;
+    let settings = frame::hotel(turn, reservation.hotel)?.guest_register;
     let stored = turn.get(&REGISTER, &entries::key(&reservation, stay)).map(|row| row.registration);
     registration.unmask(stored.as_ref().map_or(&[], |stored| stored.people.as_slice()));
     registration.limit_to(settings);
-    let today = zone::today(&zone::in_turn(turn, &reservation.time_zone), now);
+    let today = zone::date_at(turn, &reservation.time_zone, now);
     check(&registration, stay.guests(), today).map_err(Refusal::Invalid)?;
     if let Some((index, detail)) = registration.missing(settings, stay.check_in()).into_iter().next() {
         return Err(Refusal::Invalid(InvalidField::RegisterLacks { person: index as u32 + 1, detail }));

@@ -12,6 +12,7 @@ use protocol::Principal;
 use super::entries::key;
 use crate::booking::partner;
 use crate::booking::trees::{REGISTER, RegisterKey, RegisterRow};
+use crate::booking::visible::visible;
 use crate::frame::access;
 use crate::inventory::calendar::check_bounds;
 use crate::records::{RESERVATIONS, ROOMS};
@@ -40,12 +41,6 @@ fn get_forms(
     entries.retain(|entry| partner::may_read_entry(caller, &reservation, entry.stay));
     let home = entries.iter().find_map(|entry| entry.registration.home_of(0)).cloned();
     Ok(RegistrationForms { home, entries })
-}
-
-/// The reservation, if the caller may read its entries.
-fn visible(view: &View<'_>, caller: &Principal, reservation: ReservationId) -> Result<Reservation, Refusal> {
-    let is_visible = |found: &Reservation| access::may_reach(caller, found, scope::RESERVATIONS_READ);
-    view.get(&RESERVATIONS, &reservation).filter(is_visible).ok_or(Refusal::NoSuchReservation)
 }
 
 #[group::handler]

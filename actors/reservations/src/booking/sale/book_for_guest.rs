@@ -22,7 +22,7 @@ use crate::inventory::room_nights;
 use crate::inventory::room_nights::Rooms;
 use crate::records::{HOTELS, RESERVATIONS, ROOM_TYPES, ROOMS};
 use crate::rooms::outages::check_reason;
-use crate::{Turn, guests};
+use crate::{Turn, frame, guests};
 
 #[group::handler]
 pub(crate) fn book_for_guest(turn: &mut Turn<'_>, request: BookForGuest) -> Result<Reservation, Refusal> {
@@ -80,7 +80,7 @@ pub(crate) fn book_for_guest(turn: &mut Turn<'_>, request: BookForGuest) -> Resu
     let list_total = quote.total;
     let mut day_charge = None;
     if let Some(price) = agreed_price.or(is_day_use.then_some(quote.total)) {
-        let hotel = turn.get(&HOTELS, &quote.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+        let hotel = frame::hotel(turn, quote.hotel)?;
         if is_day_use {
             // As for a night, compulsory charges come on top of an agreed price.
             let price = price.saturating_add(agreed_price.map_or(0, |_| quote.extras_total()));
@@ -193,7 +193,7 @@ fn check_portal<'a>(
     quote: &Quote,
     entry: &'a PortalEntry,
 ) -> Result<(&'a PortalEntry, Hotel), Refusal> {
-    let hotel = turn.get(&HOTELS, &quote.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    let hotel = frame::hotel(turn, quote.hotel)?;
     let covered = if quote.routing.bills_rooms() { 0 } else { quote.total - quote.extras_total() };
     entered::check(turn, &hotel, entry, None, covered, quote.total)?;
     Ok((entry, hotel))

@@ -8,8 +8,8 @@ use contracts::reservations::{
 use protocol::Timestamp;
 
 use super::{deposit, unpaid};
-use crate::booking::{cancel_open_payment, confirm, extend_hold, find, mail_guest, record, save};
-use crate::frame::{access, clock};
+use crate::booking::{amend, cancel_open_payment, confirm, extend_hold, mail_guest, record, save};
+use crate::frame::access;
 use crate::{Occasion, Turn, frame};
 
 /// The minimum time between two mails with the same code, in seconds.
@@ -70,24 +70,23 @@ fn defer_deposit(
 #[group::handler]
 fn card_saved(turn: &mut Turn<'_>, request: CardSaved) {
     let CardSaved { reservation: id, card, ends_payment } = request;
-    let Some(before) = find(turn, id) else { return };
-    let mut reservation = before.clone();
-    let now = clock::now(turn, before.hotel);
-    reservation.dues.open_payment.take_if(|open| ends_payment && *open == card.payment);
-    // An expired hold accepts the card if a deposit follows, because that payment may take its rooms again.
-    let is_wanted =
-        reservation.status() == Status::Held || (reservation.status() == Status::Expired && !ends_payment);
-    if is_wanted && reservation.booker.erased_at.is_none() && reservation.dues.card.as_ref() != Some(&card) {
-        reservation.dues.card = Some(card);
-        crate::booking::dues::mandate::agree(&mut reservation);
-        record(&mut reservation, now, TimelineEvent::CardSaved);
-        if ends_payment {
-            advance(turn, &mut reservation, now);
+    amend(turn, id, |turn, reservation, now| {
+        reservation.dues.open_payment.take_if(|open| ends_payment && *open == card.payment);
+        // An expired hold accepts the card if a deposit follows, because that payment may take its rooms again.
+        let is_wanted = reservation.status() == Status::Held
+            || (reservation.status() == Status::Expired && !ends_payment);
+        if is_wanted
+            && reservation.booker.erased_at.is_none()
+            && reservation.dues.card.as_ref() != Some(&card)
+        {
+            reservation.dues.card = Some(card);
+            crate::booking::dues::mandate::agree(reservation);
+            record(reservation, now, TimelineEvent::CardSaved);
+            if ends_payment {
+                advance(turn, reservation, now);
+            }
         }
-    }
-    if reservation != before {
-        save(turn, reservation, now);
-    }
+    });
 }
 
 /// Confirms a new or changed hold with a total of 0, unless a visitor must first verify their email address.

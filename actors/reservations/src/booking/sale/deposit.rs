@@ -50,7 +50,7 @@ impl Booking<'_> {
 /// Gives a hold's deposit a due date, so that the hold can be confirmed without a card.
 pub(in crate::booking) fn defer(turn: &Turn<'_>, hold: &mut Reservation, now: Timestamp) {
     let Some(row) = turn.get(&HOTELS, &hold.hotel) else { return };
-    let today = zone::today(&zone::in_turn(turn, &hold.time_zone), now);
+    let today = zone::date_at(turn, &hold.time_zone, now);
     let deposit =
         Deposit { due_on: due_after(&row.hotel, hold, today), account: BankAccount::of(&row.hotel) };
     (hold.terms.deposit, hold.terms.unpaid_limit) = (Some(Box::new(deposit)), None);

@@ -8,10 +8,10 @@ use domain::Date;
 use protocol::Timestamp;
 
 use super::{deposit, hold, option, unpaid};
-use crate::Turn;
 use crate::booking::{confirm, confirm_without_mail, lost_booking, record};
 use crate::frame::{clock, zone};
 use crate::records::{BANK, HOTELS};
+use crate::{Turn, frame};
 
 /// The quote with the terms that staff have chosen.
 pub(super) fn choose(
@@ -26,7 +26,7 @@ pub(super) fn choose(
     let today = zone::today(&time_zone, now);
     check(payment, terms, today, quote.stay.check_in()).map_err(Refusal::Invalid)?;
     if terms.cancellation_policy.is_some() || terms.payment_terms.is_some() {
-        let hotel = &turn.get(&HOTELS, &quote.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+        let hotel = &frame::hotel(turn, quote.hotel)?;
         let has_bank = turn.get(&BANK, &0) != Some(BankMode::None);
         for part in quote.parts_mut() {
             let check_in = zone::CheckIn::new(&time_zone, part.stay.check_in(), hotel.times.check_in);

@@ -23,8 +23,8 @@ use crate::companies::counts;
 use crate::frame::{clock, zone};
 use crate::inventory::booking_window::BookingWindow;
 use crate::records::timer::Timer;
-use crate::records::{BANK, ENQUIRIES, EnquiryRow, HOTELS, SETTINGS};
-use crate::{Effect, Turn};
+use crate::records::{BANK, ENQUIRIES, EnquiryRow};
+use crate::{Effect, Turn, frame};
 
 /// How long an enquiry waits for staff, unless its day of arrival ends earlier.
 const KEPT_SECS: i64 = 14 * 86_400;
@@ -41,7 +41,7 @@ pub(crate) const WAKE_SECS: i64 = 3600;
 #[group::handler]
 fn send(turn: &mut Turn<'_>, request: SendEnquiry) -> Result<SentEnquiry, Refusal> {
     let SendEnquiry { hotel, details, address } = request;
-    let profile = turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    let profile = frame::hotel(turn, hotel)?;
     if !profile.active {
         return Err(Refusal::Inactive);
     }
@@ -52,7 +52,7 @@ fn send(turn: &mut Turn<'_>, request: SendEnquiry) -> Result<SentEnquiry, Refusa
     let stay = StayDates::new(details.check_in, details.check_out).map_err(EnquiryRefusal::Stay)?;
     let now = clock::now(turn, hotel);
     let time_zone = zone::in_turn(turn, &profile.time_zone);
-    let horizon_days = turn.get(&SETTINGS, &0).unwrap_or_default().horizon_days;
+    let horizon_days = frame::settings(turn).horizon_days;
     BookingWindow::new(&time_zone, profile.times, now, horizon_days, false).check(stay)?;
     let (address, network) = origin(turn.caller(), address);
     // If the enquiry is refused after this, the turn is rolled back.

@@ -10,7 +10,6 @@ use domain::{BookedExtra, Date, RoomTypeId};
 use super::confirm_unpaid::confirm_if_free;
 use super::hold_limits::End;
 use super::{hold_limits, unpaid};
-use crate::Turn;
 use crate::blocks::pick_up;
 use crate::booking::{author, check_guest_name, lost_booking, portal_pause, write};
 use crate::frame::clock::HotelClock;
@@ -19,7 +18,8 @@ use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 use crate::inventory::booking_window::BookingWindow;
 use crate::inventory::calendar::Calendar;
 use crate::records::timer::Timer;
-use crate::records::{BANK, ROOM_TYPES, SETTINGS};
+use crate::records::{BANK, ROOM_TYPES};
+use crate::{Turn, frame};
 
 #[group::handler]
 fn hold(turn: &mut Turn<'_>, request: Hold) -> Result<Reservation, Refusal> {
@@ -48,7 +48,7 @@ pub(crate) fn hold_for(
     let total = quote.total;
     let clock = HotelClock::of(turn, quote.hotel);
     let now = clock.now;
-    let settings = turn.get(&SETTINGS, &0).unwrap_or_default();
+    let settings = frame::settings(turn);
     check_quote(quote, 0)?;
     if quote.parts().iter().any(|part| part.is_kept) {
         return Err(Refusal::Invalid(InvalidField::OfferPrices));

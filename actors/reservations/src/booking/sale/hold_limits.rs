@@ -22,11 +22,10 @@ use contracts::reservations::{Quote, Refusal, Reservation, Settings, VisitorAddr
 use domain::{HotelId, ReservationId};
 use protocol::{Principal, Timestamp, codec};
 
-use crate::Turn;
 use crate::booking::trees::{COUNTED_HOLDS, Counted, HOLD_COUNTERS, HoldCount, HoldCounter};
 use crate::frame::access;
-use crate::records::SETTINGS;
 use crate::records::timer::Timer;
+use crate::{Turn, frame};
 
 /// The minimum retry delay for an address, in seconds. A hold can outlast its usual lifetime, for example
 /// under a test clock.
@@ -81,7 +80,7 @@ pub(crate) fn hold_secs_max(settings: &Settings) -> i64 {
 
 /// The longest delay of a [`Timer::ForgetHold`], in seconds.
 pub(crate) fn forget_secs_max(turn: &Turn<'_>, id: ReservationId, until: Timestamp) -> i64 {
-    let settings = turn.get(&SETTINGS, &0).unwrap_or_default();
+    let settings = frame::settings(turn);
     let counts = turn.get(&COUNTED_HOLDS, &id).into_iter().flatten().filter(|count| count.until == until);
     counts.map(|count| lasts_secs(count.unit, &settings)).fold(hold_secs_max(&settings), i64::max)
 }
@@ -108,7 +107,7 @@ fn has_own_address(caller: &Principal, settings: &Settings) -> bool {
 /// and its rooms are off sale anyway.
 pub(super) fn network(turn: &Turn<'_>, quote: &Quote, address: Option<VisitorAddress>) -> Option<u64> {
     let network = address?.network.filter(|_| quote.block.is_none())?;
-    let is_limited = has_own_address(turn.caller(), &turn.get(&SETTINGS, &0).unwrap_or_default())
+    let is_limited = has_own_address(turn.caller(), &frame::settings(turn))
         && !access::is_desk(turn.caller(), quote.hotel);
     is_limited.then(|| codec::hash128(&[&quote.hotel.0.to_be_bytes(), &network.to_be_bytes()]) as u64)
 }
@@ -129,7 +128,7 @@ pub(in crate::booking) fn check(
         return Ok(Vec::new());
     }
     let owner = caller.effective_subject();
-    let settings = turn.get(&SETTINGS, &0).unwrap_or_default();
+    let settings = frame::settings(turn);
     let earlier = replaced.and_then(|(id, _)| turn.get(&COUNTED_HOLDS, &id)).unwrap_or_default();
     let how = replaced.map_or(End::Free, |(_, how)| how);
     // Returns the new count, and the counter with that count added.

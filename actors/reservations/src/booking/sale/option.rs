@@ -9,8 +9,7 @@ use protocol::Timestamp;
 
 use super::deposit;
 use crate::booking::{mail_guest, record, save};
-use crate::frame::clock::HotelClock;
-use crate::frame::zone;
+use crate::frame::{clock, zone};
 use crate::records::HOTELS;
 use crate::records::timer::Timer;
 use crate::{Occasion, Turn, frame};
@@ -27,7 +26,7 @@ fn extend(turn: &mut Turn<'_>, request: &ExtendDeadline) -> Result<Reservation, 
         return Err(Refusal::WrongStatus { status: reservation.status() });
     }
     let old = reservation.deadline(deadline).ok_or(Refusal::Invalid(missing))?;
-    let today = zone::today(&zone::in_turn(turn, &reservation.time_zone), now);
+    let today = zone::date_at(turn, &reservation.time_zone, now);
     if !is_deadline(until, today, reservation.dates().check_in()) {
         return Err(Refusal::Invalid(wrong_date));
     }
@@ -62,7 +61,7 @@ pub(super) fn offer(turn: &mut Turn<'_>, hold: &mut Reservation, until: Date, no
     // Marked as extended, so that a slow payment cannot push the expiry into the next day.
     hold.state = State::Held { expires_at, extended: true };
     hold.terms.option_until = Some(until);
-    HotelClock::of(turn, hold.hotel).schedule(turn, expires_at, hold.id, Timer::ExpireOption(hold.id));
+    clock::schedule(turn, hold, expires_at, Timer::ExpireOption);
     mail_offer(turn, hold, now);
 }
 

@@ -6,9 +6,8 @@ use contracts::reservations::{InvalidField, Quote, Refusal, Reservation, Status}
 use domain::{Date, Hotel, Promotion};
 use group::View;
 
-use crate::Turn;
 use crate::booking::indexes::PROMOTION_USES;
-use crate::records::HOTELS;
+use crate::{Turn, frame};
 
 /// The codes that a reservation uses, including those of a pending change.
 pub(crate) fn used_by(reservation: &Reservation) -> BTreeSet<&str> {
@@ -33,7 +32,7 @@ pub(in crate::booking) fn require_uses(
 ) -> Result<(), Refusal> {
     let is_counted = |code: &&str| own.is_some_and(|own| used_by(own).contains(code));
     for code in of_quote(quote).filter(|code| !is_counted(code)) {
-        let hotel = turn.get(&HOTELS, &quote.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+        let hotel = frame::hotel(turn, quote.hotel)?;
         let uses = turn.get(&PROMOTION_USES, &(hotel.id, code.to_owned()));
         if hotel.promotions.iter().any(|promotion| promotion.code == code && is_used_up(promotion, uses)) {
             return Err(Refusal::OfferExpired);

@@ -16,8 +16,7 @@ use crate::booking::trees::{SURGES, UnpaidRow};
 use crate::booking::{cancel, find, save};
 use crate::folio::Posting;
 use crate::frame::{clock, zone};
-use crate::records::HOTELS;
-use crate::{Effect, Turn};
+use crate::{Effect, Turn, frame};
 
 const WINDOW_SECS: i64 = 24 * 3600;
 
@@ -79,11 +78,11 @@ pub(crate) fn of_hotel(view: &View<'_>, hotel: HotelId, today: Date) -> Vec<Rese
 #[group::handler]
 fn review(turn: &mut Turn<'_>, request: &ReviewSurge) -> Result<(), Refusal> {
     let hotel = request.hotel;
-    let details = turn.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    let details = frame::hotel(turn, hotel)?;
     // No writes above this line, no refusals below it.
     let Some(since) = turn.get(&SURGES, &hotel) else { return Ok(()) };
     let now = clock::now(turn, hotel);
-    let today = details.times.business_date(&zone::in_turn(turn, &details.time_zone), now);
+    let today = zone::business_date(turn, &details, now);
     let rows = unpaid::upcoming(turn, hotel, today).into_iter();
     let mut open: Vec<_> = rows.filter(|(_, row)| belongs(row, since)).map(|((.., id), _)| id).collect();
     for (ids, cancels) in [(&request.review.cancelled, true), (&request.review.kept, false)] {

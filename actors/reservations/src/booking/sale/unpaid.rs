@@ -14,12 +14,12 @@ use domain::{Date, HotelId, PaymentDue, ReservationId, StayDates};
 use protocol::Timestamp;
 
 use super::hold_limits::NETWORK_NIGHTS_FACTOR;
-use crate::Turn;
 use crate::booking::indexes::UNPAID;
 use crate::booking::trees::UnpaidRow;
 use crate::folio::Posting;
 use crate::frame::access;
-use crate::records::{BANK, HOTELS, SETTINGS, short_hash};
+use crate::records::{BANK, HOTELS, short_hash};
+use crate::{Turn, frame};
 
 /// At a large hotel, one network may book as many room nights without a card as the whole hotel has in so many nights.
 pub(super) const HOTEL_NIGHTS_MAX: u64 = 4;
@@ -221,7 +221,7 @@ fn exceeded_after(turn: &Turn<'_>, reservation: &Reservation, paid: i64, today: 
         let address = short_hash(&mailbox(email));
         own.guest.retain(|hash| *hash != address);
     }
-    let settings = turn.get(&SETTINGS, &0).unwrap_or_default();
+    let settings = frame::settings(turn);
     let mut others = upcoming(turn, hotel, today);
     others.retain(|((.., other), _)| *other != id);
     let of_guest = |count: fn(&UnpaidRow) -> u32| {

@@ -10,19 +10,18 @@ use protocol::Timestamp;
 
 use super::choice::{Hours, choose, each, open_with_hours, record_each};
 use super::invite_to_review;
-use crate::Turn;
 use crate::booking::dues::collect;
 use crate::booking::dues::credit::within_rights;
-use crate::booking::{end_pending_change, find, save};
+use crate::booking::{end_pending_change, save};
 use crate::books::losses;
 use crate::books::state::HELD_CHARGES;
 use crate::folio::refund::refund_overpayment;
 use crate::folio::{Posting, split};
 use crate::frame::clock;
-use crate::frame::clock::HotelClock;
 use crate::inventory::room_nights;
 use crate::records::ROOM_TYPES;
 use crate::records::timer::Timer;
+use crate::{Turn, frame};
 
 /// Checks guests in, from the start of the check-in date until check-out time on the check-out date. This
 /// lets a one-night guest check in after midnight.
@@ -109,21 +108,18 @@ pub(super) fn schedule_refund_and_review(
     reservation: &Reservation,
     departure: domain::Date,
 ) {
-    let id = reservation.id;
     if reservation.departure() < departure {
         invite_to_review::schedule(turn, reservation);
     }
     let times = reservation.stays.iter().filter_map(|stay| stay.state.settlement()?.refund_due_at);
     if let Some(at) = times.max() {
-        HotelClock::of(turn, reservation.hotel).schedule(turn, at, id, Timer::SendRefund(id));
+        clock::schedule(turn, reservation, at, Timer::SendRefund);
     }
 }
 
 /// Sends the refunds that have waited for the end of a day.
 pub(crate) fn send_refund(turn: &mut Turn<'_>, id: ReservationId) {
-    let Some(mut reservation) = find(turn, id) else { return };
-    // The action may have been undone, or undone and recorded again with a new timer.
-    let now = clock::now(turn, reservation.hotel);
+    let Some((mut reservation, now)) = frame::load(turn, id) else { return };
     // Staff may have paid it out, or taken the action back, while the server was off.
     let held = (reservation.hotel, id);
     if losses::charges_wait(turn, reservation.hotel) {
@@ -136,6 +132,7 @@ pub(crate) fn send_refund(turn: &mut Turn<'_>, id: ReservationId) {
     let times = settlements
         .map(|settlement| &mut settlement.refund_due_at)
         .chain([&mut reservation.billing.refund_due_at]);
+    // The action may have been undone, or undone and recorded again with a new timer.
     let due = times.filter_map(|due_at| due_at.take_if(|at| *at <= now)).count();
     if due == 0 {
         return;

@@ -2,12 +2,12 @@
 //! stays. Automatically assigned stays make way for a swap.
 
 use contracts::reservations::{
-    AssignRoom, InvalidField, Nights, Refusal, Reservation, Room, Status, Stay, StayState, SwapRooms,
-    SwappedStay, TimelineEvent,
+    AssignRoom, InvalidField, Nights, Refusal, Reservation, Room, Stay, StayState, SwapRooms, SwappedStay,
+    TimelineEvent,
 };
 use domain::{Date, ReservationId, RoomId};
 
-use crate::booking::{find, save};
+use crate::booking::{find, is_active, require_status, save};
 use crate::chart::segments;
 use crate::chart::segments::Row;
 use crate::folio::Posting;
@@ -116,10 +116,7 @@ fn plan(
     let (before, now) = frame::open(turn, request)?;
     let id = before.id;
     let hotel = before.hotel;
-    let status = before.status();
-    if !matches!(status, Status::Confirmed | Status::CheckedIn) {
-        return Err(Refusal::WrongStatus { status });
-    }
+    require_status(&before, is_active)?;
     let stay = before.stay(request.stay).ok_or(Refusal::NoSuchStay)?.clone();
     let state = stay.state;
     if state.has_ended() || (state == StayState::InHouse && request.room.is_none()) {

@@ -7,17 +7,14 @@ use protocol::Timestamp;
 
 use super::arrival;
 use crate::booking::{find, has_mail_text, mail_guest};
-use crate::frame::clock::HotelClock;
-use crate::frame::zone;
+use crate::frame::{clock, zone};
 use crate::records::RESERVATIONS;
 use crate::records::timer::Timer;
 use crate::rooms::trees::STAYS;
 use crate::{Occasion, Turn};
 
 pub(crate) fn schedule(turn: &mut Turn<'_>, reservation: &Reservation) {
-    let due_at = due_at(turn, reservation);
-    let clock = HotelClock::of(turn, reservation.hotel);
-    clock.schedule(turn, due_at, reservation.id, Timer::InviteToReview(reservation.id));
+    clock::schedule(turn, reservation, due_at(turn, reservation), Timer::InviteToReview);
 }
 
 /// The hotel's time of check-out, on the day after departure.
@@ -51,7 +48,7 @@ pub(crate) fn invite_to_review(turn: &mut Turn<'_>, id: ReservationId) {
         return;
     }
     // The stay was extended or moved.
-    if HotelClock::of(turn, reservation.hotel).now < due_at(turn, &reservation) {
+    if clock::now(turn, reservation.hotel) < due_at(turn, &reservation) {
         return schedule(turn, &reservation);
     }
     if reservation.is_in_doubt() {

@@ -128,7 +128,7 @@ impl Revision<'_> {
                     plan.is_too_late |= fee != 0;
                 }
             }
-        } else if is_confirmed && matches!(reservation.status(), Status::Confirmed | Status::CheckedIn) {
+        } else if is_confirmed && booking::is_active(&reservation) {
             self.take_unseen_fee(&mut reservation, &mut record, part.fee, plan.is_too_late);
         }
         // The portal collects what it states, even if the change of its rooms comes too late or waits for staff.
@@ -344,8 +344,7 @@ fn is_missed(stay: &Stay) -> bool {
 /// Whether the portal has cancelled some rooms of a reservation that is still active.
 fn has_dropped_rooms(reservation: &Reservation, record: &PortalRecord) -> bool {
     let is_dropped = |stay: &Stay| record.stays.iter().all(|base| base.number != stay.number);
-    matches!(reservation.status(), Status::Confirmed | Status::CheckedIn)
-        && reservation.cancelled_portal_stays().any(is_dropped)
+    booking::is_active(reservation) && reservation.cancelled_portal_stays().any(is_dropped)
 }
 
 /// The extras that lie within the dates of their rooms after a change.
