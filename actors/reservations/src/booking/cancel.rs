@@ -27,7 +27,7 @@ fn cancel_within_rights(turn: &mut Turn<'_>, request: Cancel) -> Result<Reservat
 pub(crate) fn cancel(turn: &mut Turn<'_>, request: Cancel) -> Result<Reservation, Refusal> {
     let (reservation, now) = frame::open(turn, &request)?;
     let is_staff = access::is_desk(turn.caller(), reservation.hotel);
-    let by = cancelled_by(Caller { principal: turn.caller(), is_staff }, &reservation, request.penalty)?;
+    let by = cancelled_by(turn.caller(), &reservation, request.penalty)?;
     let penalty = match reservation.status() {
         Status::Held => held_penalty(request.penalty)?,
         Status::Confirmed => {
@@ -91,38 +91,22 @@ pub(crate) fn carry_out(
         mail(turn, Occasion::Cancelled, &mut reservation);
         collect::collect(turn, &mut reservation, now);
     } else if reservation.terms.option_until.is_some() && by != CancelledBy::Hotel {
-        let id = reservation.id;
-        let occasion = Occasion::Cancelled;
+        let (id, occasion) = (reservation.id, Occasion::Cancelled);
         turn.effect(id.0, &Effect::Mail { reservation: id, occasion, to: Recipient::Hotel });
     }
     save(turn, reservation, now)
 }
 
-/// The caller of a change or cancellation, and whether they work at the hotel's front desk.
-#[derive(Clone, Copy)]
-pub(crate) struct Caller<'a> {
-    pub principal: &'a Principal,
-    pub is_staff: bool,
-}
-
-impl<'a> Caller<'a> {
-    /// For queries.
-    pub fn of(principal: &'a Principal, reservation: &Reservation) -> Self {
-        let is_staff = access::is_desk(principal, reservation.hotel);
-        Self { principal, is_staff }
-    }
-}
-
 /// The party that cancels or changes a reservation. Staff count as the guest on their own bookings, unless
 /// the request sets a fee.
 pub(crate) fn cancelled_by(
-    Caller { principal: caller, is_staff }: Caller<'_>,
+    caller: &Principal,
     reservation: &Reservation,
     penalty: Option<Money>,
 ) -> Result<CancelledBy, Refusal> {
     let is_person = reservation.booker.owner.is_guest();
     let own_booking = is_person && reservation.booker.owner.is(caller.effective_subject());
-    if is_staff && (!own_booking || penalty.is_some()) {
+    if access::is_desk(caller, reservation.hotel) && (!own_booking || penalty.is_some()) {
         return Ok(CancelledBy::Hotel);
     }
     if penalty.is_some() {
@@ -168,9 +152,18 @@ fn paid_penalty(
     }
 }
 
+/// [`checked_fee`], for giving up nights that cost `difference`.
+pub(super) fn fee_within(
+    reservation: &Reservation,
+    fee: Option<Money>,
+    difference: i64,
+) -> Result<i64, Refusal> {
+    checked_fee(reservation, fee, difference, InvalidField::FeeAboveDifference { difference })
+}
+
 /// Validates a fee set by staff, and returns it in minor units (0 if there is none). A fee outside `0..=max`
 /// is refused as `too_high`.
-pub(super) fn checked_fee(
+fn checked_fee(
     reservation: &Reservation,
     fee: Option<Money>,
     max: i64,

@@ -1,13 +1,16 @@
 //! A lost booking that the bank or `payments` knows holds its rooms, even if they were sold meanwhile: the night is then overbooked.
 //! After a loss of data, online sales wait until these bookings have arrived.
 
-use contracts::payments::{BookedAgain, BookedRooms, HoldLostRooms, SALES_WAIT_SECS, StartReconciliation};
+use contracts::payments::{
+    BookedAgain, BookedRooms, HoldLostRooms, Reconciled, SALES_WAIT_SECS, StartReconciliation,
+};
 use contracts::reservations::{
-    CALENDAR_NIGHTS_MAX, Nights, ROOMS_MAX, Refusal, Reservation, ResumeSales, RoomNights, Status,
+    CALENDAR_NIGHTS_MAX, Nights, ROOMS_MAX, Reservation, ResumeSales, RoomNights, Status,
 };
 use domain::{Date, HotelId, ReservationId};
 
 use super::{amend, find};
+use crate::booking::bank::reconciliation::update_reconciled;
 use crate::booking::trees::{LOST_BOOKINGS, LostBooking, RECONCILED};
 use crate::folio::receipt;
 use crate::frame::{clock, zone};
@@ -21,9 +24,8 @@ pub(crate) const PAYMENTS_WAIT_SECS: i64 = 30;
 
 /// Called after a loss of data.
 pub(crate) fn pause_sales(turn: &mut Turn<'_>) {
-    let mut compared = turn.get(&RECONCILED, &0).unwrap_or_default();
-    compared.sales_resume_at = Some(turn.now().plus_secs(SALES_WAIT_SECS));
-    turn.put(&RECONCILED, &0, &compared);
+    let resume_at = turn.now().plus_secs(SALES_WAIT_SECS);
+    update_reconciled(turn, |compared| compared.sales_resume_at = Some(resume_at));
     turn.emit(0, StartReconciliation);
 }
 
@@ -37,20 +39,17 @@ fn resume_sales(turn: &mut Turn<'_>, request: ResumeSales) {
     }
 }
 
-/// Refuses a sale by anyone but staff while lost bookings may not hold their rooms yet.
-pub(super) fn require_sales(turn: &Turn<'_>, is_staff: bool) -> Result<(), Refusal> {
-    if is_staff || turn.generation() == 0 {
-        return Ok(());
-    }
-    let resume_at = turn.get(&RECONCILED, &0).and_then(|compared| compared.sales_resume_at);
-    if is_pending(resume_at, turn.now()) { Err(Refusal::SalesPaused) } else { Ok(()) }
+/// Whether lost bookings may not hold their rooms yet.
+pub(super) fn are_sales_paused_in_turn(turn: &Turn<'_>) -> bool {
+    turn.generation() > 0 && is_pending(turn.get(&RECONCILED, &0), turn.now())
 }
 
 pub(super) fn are_sales_paused(view: &group::View<'_>) -> bool {
-    is_pending(view.get(&RECONCILED, &0).and_then(|compared| compared.sales_resume_at), view.now())
+    is_pending(view.get(&RECONCILED, &0), view.now())
 }
 
-fn is_pending(resume_at: Option<protocol::Timestamp>, now: protocol::Timestamp) -> bool {
+fn is_pending(compared: Option<Reconciled>, now: protocol::Timestamp) -> bool {
+    let resume_at = compared.and_then(|compared| compared.sales_resume_at);
     // A later time comes from a clock that ran ahead.
     resume_at.is_some_and(|at| now < at && at <= now.plus_secs(SALES_WAIT_SECS))
 }

@@ -207,11 +207,11 @@ fn mail_confirmation(turn: &mut Turn<'_>, reservation: &mut Reservation) {
 }
 
 /// Refuses an invalid guest name, or a name for a room that does not exist.
-fn check_guest_name(name: Option<&str>, has_room: bool) -> Result<(), Refusal> {
+fn check_guest_name(name: Option<&str>, has_room: bool) -> Result<(), InvalidField> {
     let chars_max = 120;
     let is_name =
         name.is_none_or(|name| !domain::text::is_blank(name) && name.chars().count() <= chars_max as usize);
-    if is_name && has_room { Ok(()) } else { Err(Refusal::Invalid(InvalidField::GuestName { chars_max })) }
+    (is_name && has_room).ok_or(InvalidField::GuestName { chars_max })
 }
 
 /// Drops a change that is awaiting payment, because it was priced for the stays as they were.
@@ -273,12 +273,9 @@ fn mail_guest(turn: &mut Turn<'_>, occasion: Occasion, reservation: &mut Reserva
             | Occasion::EmailReplaced { .. }
     );
     if !is_exempt {
-        let is_sent = mail_limits::admits(
-            turn,
-            reservation.hotel,
-            mail_limits::Wording::of_booking(reservation),
-            occasion.guest_email(reservation),
-        );
+        let wording = mail_limits::Wording::of_booking(reservation);
+        let is_sent =
+            mail_limits::admits(turn, reservation.hotel, wording, occasion.guest_email(reservation));
         reservation.correspondence.has_unsent_mail = !is_sent;
         if !is_sent {
             return;
@@ -288,10 +285,14 @@ fn mail_guest(turn: &mut Turn<'_>, occasion: Occasion, reservation: &mut Reserva
     turn.effect(id.0, &Effect::Mail { reservation: id, occasion, to: Recipient::Guest });
 }
 
-/// Sends mails to the guest and to the hotel. The two have different ordering keys, so that a hotel's broken mailbox does not
-/// delay the guest's mails.
+/// Sends mails to the guest and to the hotel.
 fn mail(turn: &mut Turn<'_>, occasion: Occasion, reservation: &mut Reservation) {
     mail_guest(turn, occasion, reservation);
+    mail_hotel(turn, occasion, reservation);
+}
+
+/// The ordering key differs from that of the guest's mails, so that a hotel's broken mailbox does not delay them.
+fn mail_hotel(turn: &mut Turn<'_>, occasion: Occasion, reservation: &Reservation) {
     let id = reservation.id;
     turn.effect(id.0 ^ 1, &Effect::Mail { reservation: id, occasion, to: Recipient::Hotel });
 }

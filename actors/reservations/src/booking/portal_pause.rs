@@ -91,8 +91,9 @@ pub(crate) fn is_paused(view: &View<'_>, hotel: HotelId) -> bool {
     lost_booking::are_sales_paused(view) || progress(view, hotel).is_some_and(|progress| progress.is_paused)
 }
 
-/// Refuses a sale by anyone but staff during a pause.
-pub(super) fn require_over(turn: &Turn<'_>, hotel: HotelId, is_staff: bool) -> Result<(), Refusal> {
-    let is_paused = turn.get(&PORTAL_PAUSES, &hotel).is_some_and(|pause| lasts(&pause, turn.now()));
-    if is_paused && !is_staff { Err(Refusal::SalesPaused) } else { Ok(()) }
+/// Refuses a sale by anyone but staff during a pause, and while lost bookings may not hold their rooms yet.
+pub(super) fn require_sales(turn: &Turn<'_>, hotel: HotelId, is_staff: bool) -> Result<(), Refusal> {
+    let has_pause = || turn.get(&PORTAL_PAUSES, &hotel).is_some_and(|pause| lasts(&pause, turn.now()));
+    let is_paused = !is_staff && (lost_booking::are_sales_paused_in_turn(turn) || has_pause());
+    if is_paused { Err(Refusal::SalesPaused) } else { Ok(()) }
 }

@@ -11,7 +11,6 @@ use domain::ReservationId;
 use group::View;
 use protocol::Principal;
 
-use super::cancel::Caller;
 use super::change::terms::terms;
 use super::visible::{reservation, visible};
 use crate::Reservations;
@@ -111,7 +110,7 @@ fn preview_price(view: &View<'_>, caller: &Principal, request: PreviewPrice) -> 
     let list_total = request.quote.as_ref().map_or_else(|| reservation.as_quote().total, |quote| quote.total);
     let quote = super::change::price::quote(&reservation, &hotel, request, (now, today))?;
     let change = ChangeStay::new(reservation.id, quote);
-    let mut change = terms(Caller::of(caller, &reservation), &reservation, &hotel, change, now)?;
+    let mut change = terms(caller, &reservation, &hotel, change, now)?;
     change.quote.list_total = Some(list_total);
     Ok(change)
 }
@@ -119,13 +118,8 @@ fn preview_price(view: &View<'_>, caller: &Principal, request: PreviewPrice) -> 
 #[group::handler]
 fn get_payable(view: &View<'_>, caller: &Principal, request: &GetPayable) -> Result<Payable, Refusal> {
     let reservation = visible(view, caller, request.reservation)?;
-    let payable = receipt::payable(
-        &reservation,
-        &hotel(view, reservation.hotel)?.hotel,
-        request.amount,
-        request.at_hotel,
-        request.payer,
-    );
+    let hotel = hotel(view, reservation.hotel)?.hotel;
+    let payable = receipt::payable(&reservation, &hotel, request.amount, request.at_hotel, request.payer);
     let is_busy = reservation.dues.open_payment.is_some();
     payable
         .and_then(|payable| if is_busy { Err(NotPayable::PaymentOpen) } else { Ok(payable) })

@@ -53,12 +53,12 @@ fn update(turn: &mut Turn<'_>, mut request: UpdateReservation) -> Result<Reserva
     if details.invoice != reservation.booker.details.invoice && has_receipt && !adds_address {
         return Err(Refusal::Invalid(InvalidField::InvoiceFixed));
     }
-    let is_stay = |number| reservation.stays.iter().any(|stay| stay.number == number);
     for (number, name) in &request.guest_names {
         // A client that sends back the reservation it has read includes the cancelled rooms.
         let is_as_cancelled =
             reservation.cancelled_stays.iter().any(|stay| stay.number == *number && stay.guest_name == *name);
-        check_guest_name(name.as_deref(), is_stay(*number) || is_as_cancelled)?;
+        check_guest_name(name.as_deref(), reservation.stay(*number).is_some() || is_as_cancelled)
+            .map_err(Refusal::Invalid)?;
     }
     // Otherwise one mailbox could confirm holds that were made with invented addresses.
     if let Some(guest) = request.guest.as_ref().filter(|_| moves && reservation.status() == Status::Held) {

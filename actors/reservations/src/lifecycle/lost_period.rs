@@ -11,6 +11,7 @@ use domain::{Date, Hotel, HotelId, Money, ReservationId, StayDates};
 use group::View;
 use protocol::{LostPeriod, Timestamp};
 
+use crate::booking::bank::reconciliation::update_reconciled;
 use crate::booking::trees::RECONCILED;
 use crate::booking::{lost_booking, portal_pause};
 use crate::books::losses::{HotelLosses, LISTED_SECS, Losses};
@@ -42,9 +43,8 @@ pub(crate) fn notice_gap(turn: &mut Turn<'_>) {
     let doubted_until = if has_new_series { known.doubted_until } else { now };
     open(turn, period, Losses { gap_until: now, doubted_until, ..known });
     // On an earlier disk, a card that has been charged since would be charged again.
-    let mut compared = turn.get(&RECONCILED, &0).unwrap_or_default();
-    compared.set_back(turn.generation());
-    turn.put(&RECONCILED, &0, &compared);
+    let generation = turn.generation();
+    update_reconciled(turn, |compared| compared.set_back(generation));
     turn.emit(0, StartReconciliation);
 }
 

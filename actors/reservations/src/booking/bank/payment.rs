@@ -2,7 +2,7 @@
 //! folio. Otherwise a card payment is refunded in full, unless its reservation was lost, in which case staff decide. Money that staff has
 //! entered is always accepted, and any excess is credit.
 
-use contracts::payments::{PaymentUnmatched, RefundStatus};
+use contracts::payments::{PaymentUnmatched, RefundReason, RefundStatus};
 use contracts::reservations::{
     FolioItem, Payer, PaymentAccepted, PaymentFailed, PaymentSucceeded, RefundChanged, Reservation, Status,
     TimelineEvent,
@@ -13,12 +13,12 @@ use protocol::Timestamp;
 use crate::booking::change::pending;
 use crate::booking::dues::{cash, collect, mandate};
 use crate::booking::sale::unpaid;
-use crate::booking::{amend, confirm, extend_hold, lost_booking, record, save};
+use crate::booking::{amend, confirm, extend_hold, lost_booking, mail_hotel, record, save};
 use crate::books::Books;
 use crate::folio::{Posting, refund};
 use crate::inventory::room_nights;
 use crate::inventory::room_nights::Rooms;
-use crate::{Effect, Occasion, Recipient, Turn, frame};
+use crate::{Occasion, Turn, frame};
 
 /// The bank has accepted the card, but the payment is still in progress. Extends the hold or pending change,
 /// at most once.
@@ -225,13 +225,8 @@ fn refund_changed(turn: &mut Turn<'_>, request: RefundChanged) {
     let Some((mut reservation, now)) = frame::load(turn, request.reservation) else { return };
     let before = reservation.clone();
     super::dispute::record_reported(turn, &mut reservation, request.payment, request.sums, now);
-    Posting::at(turn, &reservation, now).refunds(
-        &mut reservation,
-        request.payment,
-        request.sums,
-        &request.paid_out,
-        !request.is_at_bank,
-    );
+    let posting = Posting::at(turn, &reservation, now);
+    posting.refunds(&mut reservation, request.payment, request.sums, &request.paid_out, !request.is_at_bank);
     cash::round_payout(turn, &mut reservation, &before, &request, now);
     let new_lines = reservation.folio.lines.iter_mut().skip(before.folio.lines.len());
     for line in new_lines.filter(|line| line.item.is_refund_of(request.payment)) {
@@ -245,10 +240,18 @@ fn refund_changed(turn: &mut Turn<'_>, request: RefundChanged) {
     }
     if request.is_at_bank && request.status == RefundStatus::Succeeded {
         let occasion = Occasion::RefundAtBank { refund: request.refund, amount: request.amount };
-        let mail = Effect::Mail { reservation: reservation.id, occasion, to: Recipient::Hotel };
-        turn.effect(reservation.id.0 ^ 1, &mail);
+        mail_hotel(turn, occasion, &reservation);
     }
     if reservation != before {
         save(turn, reservation, now);
+    }
+}
+
+/// The reason for a refund that is ordered again.
+pub(super) fn refund_reason(reservation: &Reservation, is_payment_rejected: bool) -> RefundReason {
+    match reservation.status() {
+        _ if is_payment_rejected => RefundReason::TooLate,
+        status if status.takes_rooms() => RefundReason::Changed,
+        _ => RefundReason::Cancelled,
     }
 }

@@ -3,8 +3,8 @@
 //! remaining balance: staff decide.
 
 use contracts::payments::{
-    CapturedPayment, FindingKind, FindingOutcome, PAGE_MAX, PaymentReconciled, PaymentUnmatched,
-    RecoveryRecord, RecoveryRecordKind, RefundReason, ReportFinding, RestoreVoid, WriteRecoveryRecord,
+    CapturedPayment, FindingKind, FindingOutcome, PAGE_MAX, PaymentReconciled, PaymentUnmatched, Reconciled,
+    RecoveryRecord, RecoveryRecordKind, ReportFinding, RestoreVoid, WriteRecoveryRecord,
 };
 use contracts::reservations::{
     BeginPass, BookingState, CancelledCharges, CompareCaptured, Compared, FolioItem, GetBookingStates,
@@ -16,7 +16,7 @@ use domain::{Money, PaymentId, ReservationId};
 use group::View;
 use protocol::Timestamp;
 
-use super::payment::{keep_details, receive};
+use super::payment::{keep_details, receive, refund_reason};
 use crate::Turn;
 use crate::booking::dues::collect;
 use crate::booking::indexes::PAID;
@@ -130,10 +130,8 @@ pub(in crate::booking) fn write_recovery_record(
         }
         _ => return,
     };
-    turn.emit(
-        after.id.0,
-        WriteRecoveryRecord { record: RecoveryRecord { reservation: after.id, payment, kind } },
-    );
+    let record = RecoveryRecord { reservation: after.id, payment, kind };
+    turn.emit(after.id.0, WriteRecoveryRecord { record });
 }
 
 /// Whether restoring `before` from a backup would charge the card wrongly, with no charge at the bank to
@@ -192,12 +190,13 @@ fn reconcile_recovery_record(
 
 fn report(
     turn: &mut Turn<'_>,
-    of: &Reservation,
+    reservation: &Reservation,
     payment: PaymentId,
     kind: FindingKind,
     outcome: Option<FindingOutcome>,
 ) {
-    turn.emit(of.id.0, ReportFinding { payment, reservation: of.id, hotel: of.hotel, kind, outcome });
+    let Reservation { id, hotel, .. } = *reservation;
+    turn.emit(id.0, ReportFinding { payment, reservation: id, hotel, kind, outcome });
 }
 
 #[group::handler]
@@ -210,26 +209,28 @@ fn reconcile_payment(turn: &mut Turn<'_>, request: ReconcilePayment) {
     }
 }
 
-#[group::handler]
-fn begin_pass(turn: &mut Turn<'_>, request: BeginPass) {
+/// Changes the row of [`RECONCILED`].
+pub(crate) fn update_reconciled(turn: &mut Turn<'_>, change: impl FnOnce(&mut Reconciled)) {
     let mut compared = turn.get(&RECONCILED, &0).unwrap_or_default();
-    compared.begin(request.from, request.until, turn.now(), turn.generation());
+    change(&mut compared);
     turn.put(&RECONCILED, &0, &compared);
 }
 
 #[group::handler]
+fn begin_pass(turn: &mut Turn<'_>, request: BeginPass) {
+    let (now, generation) = (turn.now(), turn.generation());
+    update_reconciled(turn, |compared| compared.begin(request.from, request.until, now, generation));
+}
+
+#[group::handler]
 fn resume_charges(turn: &mut Turn<'_>, request: ResumeCharges) {
-    let mut compared = turn.get(&RECONCILED, &0).unwrap_or_default();
-    compared.catch_up(request.until);
-    turn.put(&RECONCILED, &0, &compared);
+    update_reconciled(turn, |compared| compared.catch_up(request.until));
     collect::resume(turn);
 }
 
 #[group::handler]
 fn mark_reconciled(turn: &mut Turn<'_>, request: MarkReconciled) {
-    let mut compared = turn.get(&RECONCILED, &0).unwrap_or_default();
-    compared.complete(request.until);
-    turn.put(&RECONCILED, &0, &compared);
+    update_reconciled(turn, |compared| compared.complete(request.until));
 }
 
 /// `None` if the payment matches nothing that is due. The guest may hold a confirmation, so only staff can
@@ -237,20 +238,17 @@ fn mark_reconciled(turn: &mut Turn<'_>, request: MarkReconciled) {
 fn resolve(turn: &mut Turn<'_>, payment: &CapturedPayment) -> Option<FindingOutcome> {
     let id = payment.reservation;
     let captured = payment.captured;
-    let found = find(turn, id);
-    let Some(difference) = difference(found.as_ref(), payment) else { return Some(FindingOutcome::Agreed) };
-    let mut reservation = found?;
+    let reservation = find(turn, id);
+    let Some(difference) = difference(reservation.as_ref(), payment) else {
+        return Some(FindingOutcome::Agreed);
+    };
+    let mut reservation = reservation?;
     let now = clock::now(turn, reservation.hotel);
     let known_lines = reservation.folio.lines.len();
     let outcome = match difference {
         Difference::RefundDue(due) => {
-            let reason = match reservation.status() {
-                _ if reservation.accepted_payments().all(|known| known.id != payment.payment) => {
-                    RefundReason::TooLate
-                }
-                status if status.takes_rooms() => RefundReason::Changed,
-                _ => RefundReason::Cancelled,
-            };
+            let is_rejected = reservation.accepted_payments().all(|known| known.id != payment.payment);
+            let reason = refund_reason(&reservation, is_rejected);
             refund::order(turn, id, payment.payment, Money::new(due, captured.currency), reason);
             return Some(FindingOutcome::Refunded);
         }

@@ -3,7 +3,7 @@
 
 use contracts::reservations::{AddStays, InvalidField, PaymentSchedule, Quote, Refusal, Reservation};
 
-use super::{CHANGES_MAX, check_sold, check_stay_count, kept_nights, pending, take_effect, terms};
+use super::{check_change_count, check_sold, check_stay_count, kept_nights, pending, take_effect, terms};
 use crate::blocks::pick_up;
 use crate::booking::sale::hold::check_quote;
 use crate::booking::sale::promotions;
@@ -11,7 +11,7 @@ use crate::booking::{check_guest_name, is_active, require_guest, require_status,
 use crate::folio::Posting;
 use crate::frame::access::require_version;
 use crate::inventory::room_nights;
-use crate::{Turn, folio, frame};
+use crate::{Turn, frame};
 
 #[group::handler]
 fn add_stays(turn: &mut Turn<'_>, request: AddStays) -> Result<Reservation, Refusal> {
@@ -25,7 +25,7 @@ fn add_stays(turn: &mut Turn<'_>, request: AddStays) -> Result<Reservation, Refu
     require_version(reservation.version, expect)?;
     check(&reservation, &added)?;
     for (room, name) in (0..).zip(&guest_names) {
-        check_guest_name(name.as_deref(), room < added.rooms)?;
+        check_guest_name(name.as_deref(), room < added.rooms).map_err(Refusal::Invalid)?;
     }
     if now > added.expires_at || added.currency != reservation.currency {
         return Err(Refusal::OfferExpired);
@@ -61,16 +61,8 @@ fn check(reservation: &Reservation, added: &Quote) -> Result<(), Refusal> {
     if added.parts().iter().any(|part| part.is_kept) {
         return Err(Refusal::Invalid(InvalidField::OfferPrices));
     }
-    if added.hotel != reservation.hotel {
-        return Err(Refusal::Invalid(InvalidField::OfferOfOtherHotel));
-    }
-    if reservation.terms.is_day_use {
-        return Err(Refusal::Invalid(InvalidField::DayUseFixed));
-    }
-    if reservation.changes.number >= CHANGES_MAX || folio::is_full(reservation) {
-        return Err(Refusal::TooManyChanges { limit: CHANGES_MAX });
-    }
-    Ok(())
+    terms::check_offer(reservation, added)?;
+    check_change_count(reservation)
 }
 
 /// The quote of the whole reservation with the added rooms, whose stays are numbered after `last`. Each keeps its extras.

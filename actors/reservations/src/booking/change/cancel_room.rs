@@ -1,13 +1,14 @@
 //! Cancels one of several rooms, for the fee that its policy sets. The other rooms are unchanged.
 
 use contracts::reservations::{
-    CancelRoom, CancelledBy, CancelledRoom, ChangeStatus, ChangedReservation, InvalidField, OFFER_SECS,
-    Quote, Refusal, Reservation, Status, StayChange, StayState, check_children,
+    CancelRoom, CancelledBy, CancelledRoom, ChangedReservation, InvalidField, OFFER_SECS, Quote, Refusal,
+    Reservation, Status, StayChange, StayState, check_children,
 };
 use domain::Hotel;
+use protocol::Principal;
 
 use super::{change_hold, kept_nights, pending, take_effect, terms};
-use crate::booking::cancel::{Caller, cancelled_by, checked_fee};
+use crate::booking::cancel::{cancelled_by, fee_within};
 use crate::booking::dues::credit::within_rights;
 use crate::booking::sale::unpaid;
 use crate::booking::save;
@@ -17,26 +18,25 @@ use crate::inventory::room_nights;
 use crate::{Turn, frame};
 
 pub(crate) fn cancel_room(turn: &mut Turn<'_>, request: &CancelRoom) -> Result<ChangedReservation, Refusal> {
-    let (found, now) = frame::open_any_version(turn, request)?;
+    let (stored, now) = frame::open_any_version(turn, request)?;
     // A retry, because the first reply was lost.
     if let Some(change) =
-        found.changes.latest.clone().filter(|change| change.cancelled_room == Some(request.stay))
+        stored.changes.latest.clone().filter(|change| change.cancelled_room == Some(request.stay))
     {
-        return Ok(ChangedReservation { reservation: found, change: *change });
+        return Ok(ChangedReservation { reservation: stored, change: *change });
     }
-    let hotel = frame::hotel(turn, found.hotel)?;
-    access::require_version(found.version, request.expect)?;
-    let mut reservation = split::for_change(found, Some(request.stay))?;
+    let hotel = frame::hotel(turn, stored.hotel)?;
+    access::require_version(stored.version, request.expect)?;
+    let mut reservation = split::for_change(stored, Some(request.stay))?;
     let is_staff = access::is_desk(turn.caller(), hotel.id);
-    let caller = Caller { principal: turn.caller(), is_staff };
-    let mut change = terms(caller, &reservation, &hotel, request, Posting::at(turn, &reservation, now))?;
+    let posting = Posting::at(turn, &reservation, now);
+    let change = terms(turn.caller(), &reservation, &hotel, request, posting)?;
     // If the whole payment is refunded, the remaining rooms are unpaid, and the limits on unpaid bookings
     // apply.
-    if !caller.is_staff && change.refund > 0 && change.refund == reservation.paid() {
+    if !is_staff && change.refund > 0 && change.refund == reservation.paid() {
         let mut changed = reservation.clone();
-        let posting = Posting::at(turn, &reservation, now);
         posting.change(&mut changed, &change);
-        if unpaid::exceeded(turn, &changed, posting.today).is_some() {
+        if unpaid::exceeded(turn, &changed, 0, posting.today).is_some() {
             return Err(Refusal::TooManyUnpaidRooms);
         }
     }
@@ -45,15 +45,11 @@ pub(crate) fn cancel_room(turn: &mut Turn<'_>, request: &CancelRoom) -> Result<C
     let after = room_nights::after_change(&reservation, &change.quote);
     room_nights::exchange(turn, &reservation, &before, &after, now);
     if reservation.status() == Status::Held {
-        change.status = ChangeStatus::Done;
-        change_hold(turn, &mut reservation, &change.quote, now);
-        return Ok(ChangedReservation { reservation: save(turn, reservation, now), change });
+        return Ok(change_hold(turn, reservation, change, now));
     }
     pending::give_up(turn, &mut reservation, now);
     reservation.changes.number += 1;
-    reservation
-        .cancelled_stays
-        .extend(reservation.stays.iter().find(|stay| stay.number == request.stay).cloned());
+    reservation.cancelled_stays.extend(reservation.stay(request.stay).cloned());
     let part = reservation.stay(request.stay).and_then(|stay| reservation.part(stay.part_number)).cloned();
     let extras_before = reservation.extras.clone();
     let mut charges = Posting::before_cancellation(&reservation);
@@ -68,15 +64,14 @@ pub(crate) fn cancel_room(turn: &mut Turn<'_>, request: &CancelRoom) -> Result<C
 }
 
 /// The cancellation, expressed as a change. The room must be in a separate part: see [`split::for_change`].
-pub(crate) fn terms(
-    caller: Caller<'_>,
+fn terms(
+    caller: &Principal,
     reservation: &Reservation,
     hotel: &Hotel,
     request: &CancelRoom,
     Posting { now, today, .. }: Posting,
 ) -> Result<StayChange, Refusal> {
-    let stay =
-        reservation.stays.iter().find(|stay| stay.number == request.stay).ok_or(Refusal::NoSuchStay)?;
+    let stay = reservation.stay(request.stay).ok_or(Refusal::NoSuchStay)?;
     let by = cancelled_by(caller, reservation, request.penalty)?;
     let old = reservation.as_quote();
     let status = reservation.status();
@@ -118,22 +113,13 @@ pub(crate) fn terms(
         }
         (Status::Held, _) => terms::preview(old.total, quote),
         (_, CancelledBy::Hotel) => {
-            let difference = room.fee_base();
-            let fee = checked_fee(
-                reservation,
-                request.penalty,
-                difference,
-                InvalidField::FeeAboveDifference { difference },
-            )?;
+            let fee = fee_within(reservation, request.penalty, room.fee_base())?;
             terms::settle(reservation, quote, fee, false, now)
         }
-        _ => terms::settle(
-            reservation,
-            quote,
-            room.penalty_at(now).min(reservation.policy_fee_max()),
-            false,
-            now,
-        ),
+        _ => {
+            let fee = room.penalty_at(now).min(reservation.policy_fee_max());
+            terms::settle(reservation, quote, fee, false, now)
+        }
     };
     Ok(StayChange { cancelled_room: Some(request.stay), ..change })
 }

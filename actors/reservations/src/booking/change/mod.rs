@@ -17,7 +17,6 @@ use contracts::reservations::{
 };
 use protocol::Timestamp;
 
-use super::cancel::Caller;
 use super::dues::collect;
 use super::sale::hold_limits::End;
 use super::sale::{hold_limits, unpaid};
@@ -25,7 +24,7 @@ use super::stay::invite_to_review;
 use super::{cancel_open_payment, mail, record, save};
 use crate::blocks::pick_up;
 use crate::booking::dues::credit::within_rights;
-use crate::booking::{lost_booking, portal_pause};
+use crate::booking::portal_pause;
 use crate::folio::{Posting, split};
 use crate::frame::{access, zone};
 use crate::inventory::booking_window::BookingWindow;
@@ -39,17 +38,16 @@ const CHANGES_MAX: u8 = 63;
 
 pub(crate) fn change_stay(turn: &mut Turn<'_>, request: ChangeStay) -> Result<ChangedReservation, Refusal> {
     let ChangeStay { reservation: id, ref quote, address, keep_price, .. } = request;
-    let (found, now) = frame::open_any_version(turn, &request)?;
-    if let Some(change) = made(&found, quote, keep_price) {
-        return Ok(ChangedReservation { reservation: found, change });
+    let (stored, now) = frame::open_any_version(turn, &request)?;
+    if let Some(change) = made(&stored, quote, keep_price) {
+        return Ok(ChangedReservation { reservation: stored, change });
     }
-    let hotel = frame::hotel(turn, found.hotel)?;
-    access::require_version(found.version, request.expect)?;
-    let mut reservation = split::for_change(found, quote.changed_room).map_err(|_| Refusal::OfferExpired)?;
+    let hotel = frame::hotel(turn, stored.hotel)?;
+    access::require_version(stored.version, request.expect)?;
+    let mut reservation = split::for_change(stored, quote.changed_room).map_err(|_| Refusal::OfferExpired)?;
     let by_staff = access::is_desk(turn.caller(), reservation.hotel);
-    let caller = Caller { principal: turn.caller(), is_staff: by_staff };
     let list_total = if keep_price { Some(quote.total) } else { quote.list_total };
-    let mut change = terms::terms(caller, &reservation, &hotel, request, now)?;
+    let change = terms::terms(turn.caller(), &reservation, &hotel, request, now)?;
     if let Some(list_total) = list_total {
         access::require(turn.caller(), reservation.hotel, contracts::scope::REFUNDS_WRITE)?;
         // If no night is left, a kept price is a fee.
@@ -60,18 +58,16 @@ pub(crate) fn change_stay(turn: &mut Turn<'_>, request: ChangeStay) -> Result<Ch
     let waits = change.payable > 0;
     let is_held = reservation.status() == Status::Held;
     let new = room_nights::after_change(&reservation, &change.quote);
+    let booked = room_nights::booked(&reservation);
     let counts = if is_held {
         hold_limits::check(turn, &change.quote, new.taken.values().sum(), address, Some((id, End::Changed)))?
     } else if waits {
-        let booked = room_nights::of_nights(reservation.kept_nights());
         let added = room_nights::without(new.taken.clone(), &booked.taken).values().sum();
         hold_limits::check(turn, &change.quote, added, address, Some((id, End::Unpaid)))?
     } else {
         Vec::new()
     };
-    if reservation.changes.number >= CHANGES_MAX || folio::is_full(&reservation) {
-        return Err(Refusal::TooManyChanges { limit: CHANGES_MAX });
-    }
+    check_change_count(&reservation)?;
     let before = room_nights::of_reservation(&reservation);
     let offered_at = change.quote.expires_at.plus_secs(-OFFER_SECS);
     let has_former_taxes = reservation.terms.retaxed_at.is_some_and(|at| offered_at < at);
@@ -82,19 +78,14 @@ pub(crate) fn change_stay(turn: &mut Turn<'_>, request: ChangeStay) -> Result<Ch
         let booked = reservation.part(part.part_number).map(|booked_part| reservation.only(booked_part));
         check_sold(turn, booked.as_deref(), &before.taken, part, now)?;
     }
-    let after = if waits {
-        room_nights::of_both(&room_nights::of_nights(reservation.kept_nights()), &new)
-    } else {
-        new
-    };
+    let after = if waits { room_nights::of_both(&booked, &new) } else { new };
     let today = Posting::at(turn, &reservation, now).today;
     // The business date has changed since the offer was made.
     if change.quote.nights_over != kept_nights::count_over(&reservation, change.quote.stay, today) {
         return Err(Refusal::OfferExpired);
     }
     if !room_nights::without(after.taken.clone(), &before.taken).is_empty() {
-        lost_booking::require_sales(turn, by_staff)?;
-        portal_pause::require_over(turn, reservation.hotel, by_staff)?;
+        portal_pause::require_sales(turn, reservation.hotel, by_staff)?;
     }
     pick_up::check_change(turn, &reservation, &change.quote, (&before, &after), today)?;
     check_stay_count(&reservation, &change.quote)?;
@@ -109,9 +100,7 @@ pub(crate) fn change_stay(turn: &mut Turn<'_>, request: ChangeStay) -> Result<Ch
             hold_limits::end(turn, id, End::Changed);
             hold_limits::begin(turn, id, counts);
         }
-        change.status = ChangeStatus::Done;
-        change_hold(turn, &mut reservation, &change.quote, now);
-        return Ok(ChangedReservation { reservation: save(turn, reservation, now), change });
+        return Ok(change_hold(turn, reservation, change, now));
     }
     pending::give_up(turn, &mut reservation, now);
     let total = reservation.booked_total();
@@ -146,6 +135,11 @@ fn made(reservation: &Reservation, quote: &Quote, keep_price: bool) -> Option<St
     let made = reservation.change()?;
     let quote = &Quote { total: if keep_price { made.quote.total } else { quote.total }, ..quote.clone() };
     (made.quote.expires_at == quote.expires_at && terms::is_same(&made.quote, quote)).then(|| made.clone())
+}
+
+fn check_change_count(reservation: &Reservation) -> Result<(), Refusal> {
+    let is_allowed = reservation.changes.number < CHANGES_MAX && !folio::is_full(reservation);
+    is_allowed.ok_or(Refusal::TooManyChanges { limit: CHANGES_MAX })
 }
 
 /// Limits the number of stays. Dropped rooms count too: each can end up in a separate part, and all parts
@@ -191,18 +185,25 @@ fn check_sold(
     if is_of_block { Ok(()) } else { calendar.check_restrictions(Some(quote.rate_plan), stay) }
 }
 
-/// Gives a hold its new stay and total. If the payment that is cancelled here succeeds anyway, it is for the
+/// Saves a hold with its new stay and total. If the payment that is cancelled here succeeds anyway, it is for the
 /// old total and is refunded.
-fn change_hold(turn: &mut Turn<'_>, reservation: &mut Reservation, quote: &Quote, now: Timestamp) {
-    cancel_open_payment(turn, reservation);
-    reservation.dues.open_payment = None;
-    reservation.accept(quote);
-    super::dues::mandate::stay_changed(turn, reservation);
-    super::sale::deposit::defer_if_required(turn, reservation, now);
-    unpaid::limit_hold(turn, reservation, now);
-    record(reservation, now, TimelineEvent::StayChanged);
-    super::sale::option::mail_offer(turn, reservation, now);
-    super::sale::confirm_unpaid::confirm_if_free(turn, reservation, now);
+fn change_hold(
+    turn: &mut Turn<'_>,
+    mut hold: Reservation,
+    change: StayChange,
+    now: Timestamp,
+) -> ChangedReservation {
+    cancel_open_payment(turn, &hold);
+    hold.dues.open_payment = None;
+    hold.accept(&change.quote);
+    super::dues::mandate::stay_changed(turn, &mut hold);
+    super::sale::deposit::defer_if_required(turn, &mut hold, now);
+    unpaid::limit_hold(turn, &mut hold, now);
+    record(&mut hold, now, TimelineEvent::StayChanged);
+    super::sale::option::mail_offer(turn, &mut hold, now);
+    super::sale::confirm_unpaid::confirm_if_free(turn, &mut hold, now);
+    let change = StayChange { status: ChangeStatus::Done, ..change };
+    ChangedReservation { reservation: save(turn, hold, now), change }
 }
 
 /// Applies a change to a confirmed reservation, and posts the change's payment if there is one. The caller

@@ -10,20 +10,21 @@ use contracts::reservations::{
     Policy, Quote, Refusal, Reservation, Status, StayChange,
 };
 use domain::{Hotel, Penalty};
-use protocol::Timestamp;
+use protocol::{Principal, Timestamp};
 
 use super::dates::contains;
 use super::{discounted, fees, kept_nights};
-use crate::booking::cancel::{Caller, cancelled_by, checked_fee};
+use crate::booking::cancel::{cancelled_by, fee_within};
 use crate::booking::sale::hold::check_quote;
 use crate::folio::Posting;
+use crate::frame::access;
 
 /// The factor by which a guest's changes can raise the total of a booking that [is paid later](pays_later).
 const UNPAID_GROWTH_MAX: i64 = 2;
 
 /// The terms of a change to `reservation` at `now`, the time at the hotel.
 pub(crate) fn terms(
-    caller: Caller<'_>,
+    caller: &Principal,
     reservation: &Reservation,
     hotel: &Hotel,
     request: ChangeStay,
@@ -31,17 +32,13 @@ pub(crate) fn terms(
 ) -> Result<StayChange, Refusal> {
     let ChangeStay { mut quote, penalty, keep_price, .. } = request;
     check_quote(&quote, quote.stay.length())?;
-    if quote.hotel != reservation.hotel {
-        return Err(Refusal::Invalid(InvalidField::OfferOfOtherHotel));
-    }
-    if reservation.terms.is_day_use {
-        return Err(Refusal::Invalid(InvalidField::DayUseFixed));
-    }
+    check_offer(reservation, &quote)?;
+    let is_staff = access::is_desk(caller, reservation.hotel);
     // An option holds specific rooms for longer than a visitor could, so only staff can change it.
-    if reservation.open_option().is_some() && !caller.is_staff {
+    if reservation.open_option().is_some() && !is_staff {
         return Err(Refusal::WrongStatus { status: Status::Held });
     }
-    if keep_price && (!caller.is_staff || penalty.is_some() || reservation.status() == Status::Held) {
+    if keep_price && (!is_staff || penalty.is_some() || reservation.status() == Status::Held) {
         return Err(Refusal::Invalid(InvalidField::KeepPrice));
     }
     let by_hotel = keep_price || cancelled_by(caller, reservation, penalty)? == CancelledBy::Hotel;
@@ -89,8 +86,7 @@ pub(crate) fn terms(
         // No night remains to carry the price, so the difference becomes a fee.
         Status::Confirmed | Status::CheckedIn if keep_price => cheaper.max(0),
         Status::Confirmed | Status::CheckedIn if by_hotel => {
-            let difference = cheaper.max(0);
-            checked_fee(reservation, penalty, difference, InvalidField::FeeAboveDifference { difference })?
+            fee_within(reservation, penalty, cheaper.max(0))?
         }
         Status::Confirmed => {
             let fee = guests_fee(reservation, &before, &after, now)?;
@@ -109,6 +105,14 @@ pub(crate) fn terms(
         }
     };
     Ok(settle(reservation, quote, fee, !by_hotel && !pays_later, now))
+}
+
+/// Refuses an offer of another hotel, and any offer for a day use.
+pub(super) fn check_offer(reservation: &Reservation, quote: &Quote) -> Result<(), Refusal> {
+    if quote.hotel != reservation.hotel {
+        return Err(Refusal::Invalid(InvalidField::OfferOfOtherHotel));
+    }
+    (!reservation.terms.is_day_use).ok_or(Refusal::Invalid(InvalidField::DayUseFixed))
 }
 
 /// Whether a guest's change takes effect without a card payment: the deposit has a due date, or the hotel

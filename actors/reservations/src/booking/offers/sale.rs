@@ -16,7 +16,7 @@ use protocol::{Principal, Timestamp};
 use super::discounts;
 use super::discounts::Discounts;
 use super::nightly::StayToPrice;
-use crate::booking::cancel::{Caller, cancelled_by};
+use crate::booking::cancel::cancelled_by;
 use crate::booking::change::{dates, kept_nights, terms};
 use crate::booking::sale::deposit;
 use crate::frame::zone;
@@ -57,8 +57,7 @@ pub(super) struct Own<'a> {
 impl<'a> Own<'a> {
     /// All rooms of the reservation count as free.
     pub fn new(shop: &Shop<'_>, reservation: &'a Reservation, part: &BookedPart) -> Self {
-        let by_guest = cancelled_by(Caller::of(shop.caller, reservation), reservation, None)
-            .is_ok_and(|by| by != CancelledBy::Hotel);
+        let by_guest = cancelled_by(shop.caller, reservation, None).is_ok_and(|by| by != CancelledBy::Hotel);
         Self {
             found: reservation.only(part),
             taken: room_nights::of_reservation(reservation).taken,

@@ -11,7 +11,7 @@ use super::confirm_unpaid::confirm_if_free;
 use super::hold_limits::End;
 use super::{hold_limits, unpaid};
 use crate::blocks::pick_up;
-use crate::booking::{author, check_guest_name, lost_booking, portal_pause, write};
+use crate::booking::{author, check_guest_name, portal_pause, write};
 use crate::frame::clock::HotelClock;
 use crate::frame::{access, zone};
 use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
@@ -54,15 +54,14 @@ pub(crate) fn hold_for(
         return Err(Refusal::Invalid(InvalidField::OfferPrices));
     }
     for (room, name) in (0..).zip(guest_names) {
-        check_guest_name(name.as_deref(), room < quote.rooms)?;
+        check_guest_name(name.as_deref(), room < quote.rooms).map_err(Refusal::Invalid)?;
     }
     details.check().map_err(Refusal::Invalid)?;
     if request.return_url.as_deref().is_some_and(|url| !is_web_url(url)) {
         return Err(Refusal::Invalid(InvalidField::ReturnUrl));
     }
     let is_staff = access::is_desk(turn.caller(), quote.hotel);
-    lost_booking::require_sales(turn, is_staff)?;
-    portal_pause::require_over(turn, quote.hotel, is_staff)?;
+    portal_pause::require_sales(turn, quote.hotel, is_staff)?;
     let room_nights = quote.parts().iter().map(|part| part.rooms * part.nightly.len() as u32).sum();
     let counts = hold_limits::check(turn, quote, room_nights, *address, None)?;
     let network = hold_limits::network(turn, quote, *address);

@@ -24,6 +24,9 @@ use crate::{Turn, frame};
 /// At a large hotel, one network may book as many room nights without a card as the whole hotel has in so many nights.
 pub(super) const HOTEL_NIGHTS_MAX: u64 = 4;
 
+/// A key of [`UNPAID`], and its row.
+type Entry = ((HotelId, Date, ReservationId), UnpaidRow);
+
 /// Proof that [`check`] has passed. Confirming a hold requires it.
 pub(in crate::booking) struct WithinLimits(());
 
@@ -43,7 +46,7 @@ pub(in crate::booking) fn check(
         return Ok(WithinLimits(()));
     }
     let today = Posting::at(turn, hold, now).today;
-    exceeded_after(turn, hold, paid, today).map_or(Ok(WithinLimits(())), Err)
+    exceeded(turn, hold, paid, today).map_or(Ok(WithinLimits(())), Err)
 }
 
 /// Refuses a hold that neither a card nor a payment can bring within the limits: its rooms are free, or there is no bank.
@@ -80,7 +83,7 @@ pub(in crate::booking) fn check_change(
     let before = rooms_by_night(reservation, 0);
     let grows =
         rooms_by_night(&changed, change.payable).iter().any(|(night, rooms)| before.get(night) < Some(rooms));
-    if grows && exceeded_after(turn, &changed, change.payable, posting.today).is_some() {
+    if grows && exceeded(turn, &changed, change.payable, posting.today).is_some() {
         return Err(Refusal::TooManyUnpaidRooms);
     }
     Ok(())
@@ -134,10 +137,7 @@ fn rooms_by_night(reservation: &Reservation, paid: i64) -> BTreeMap<Date, u32> {
 }
 
 /// The reservation's key and row in [`UNPAID`], if it has [`unpaid_stays`].
-pub(crate) fn row(
-    reservation: &Reservation,
-    paid: i64,
-) -> Option<((HotelId, Date, ReservationId), UnpaidRow)> {
+pub(crate) fn row(reservation: &Reservation, paid: i64) -> Option<Entry> {
     let stays = || unpaid_stays(reservation, paid);
     let check_in = stays().map(Stay::check_in).min()?;
     let check_out = stays().map(Stay::check_out).max()?;
@@ -181,38 +181,25 @@ pub(in crate::booking) fn forget_network(reservation: &mut Reservation) {
 }
 
 /// The rows of a hotel's unpaid reservations that end after the business date `today`.
-pub(super) fn upcoming(
-    turn: &Turn<'_>,
-    hotel: HotelId,
-    today: Date,
-) -> Vec<((HotelId, Date, ReservationId), UnpaidRow)> {
+pub(super) fn upcoming(turn: &Turn<'_>, hotel: HotelId, today: Date) -> Vec<Entry> {
     turn.scan_after(&UNPAID, &(hotel,), &(hotel, today, ReservationId(u128::MAX)), usize::MAX)
 }
 
 /// The number of a hotel's rooms that are on sale.
 pub(super) fn rooms_on_sale(turn: &Turn<'_>, hotel: HotelId) -> Option<u64> {
     let room_types = turn.get(&HOTELS, &hotel)?.hotel.room_types;
-    Some(
-        room_types
-            .iter()
-            .filter(|room_type| room_type.active)
-            .map(|room_type| u64::from(room_type.rooms))
-            .sum(),
-    )
+    let on_sale = room_types.iter().filter(|room_type| room_type.active);
+    Some(on_sale.map(|room_type| u64::from(room_type.rooms)).sum())
 }
 
-/// The limit that a reservation exceeds, counted together with the others that end after the business date
-/// `today`.
+/// The limit that a reservation exceeds after a further payment of `paid` minor units, counted together with the others that end after
+/// the business date `today`.
 pub(in crate::booking) fn exceeded(
     turn: &Turn<'_>,
     reservation: &Reservation,
+    paid: i64,
     today: Date,
 ) -> Option<UnpaidLimit> {
-    exceeded_after(turn, reservation, 0, today)
-}
-
-/// [`exceeded`], after a further payment of `paid` minor units.
-fn exceeded_after(turn: &Turn<'_>, reservation: &Reservation, paid: i64, today: Date) -> Option<UnpaidLimit> {
     let ((hotel, check_out, id), mut own) = row(reservation, paid)?;
     // Ignore an unverified address, so that a limit does not reveal its other bookings to a stranger.
     if !reservation.booker.email_check.is_confirmed
@@ -242,7 +229,7 @@ fn exceeded_after(turn: &Turn<'_>, reservation: &Reservation, paid: i64, today: 
     let most = (all * percent / 100).max(percent.min(1));
     let stay = StayDates::new(own.check_in, check_out).ok()?;
     // Whether these rooms and those of `rows` are more than `most` on any night.
-    let exceeds = |rows: &[((HotelId, Date, ReservationId), UnpaidRow)], most: u64| {
+    let exceeds = |rows: &[Entry], most: u64| {
         let rooms_on = |night: Date| {
             let rows = rows.iter().filter(|((_, end, _), other)| (other.check_in..*end).contains(&night));
             rows.map(|(_, other)| other)

@@ -12,7 +12,7 @@ use protocol::Timestamp;
 use super::arrival::{schedule_refund_and_review, settle};
 use super::choice::{Hours, choose, each, open_with_hours, record_each};
 use crate::Turn;
-use crate::booking::cancel::checked_fee;
+use crate::booking::cancel::fee_within;
 use crate::booking::dues::credit::within_rights;
 use crate::booking::save;
 use crate::folio::{Posting, split};
@@ -61,12 +61,7 @@ fn checked_out(
     let fee = match (request.penalty, request.keep_price) {
         (None, false) => fee_of_policy(&reservation, &stays, date, now),
         (None, true) => difference,
-        (Some(_), false) => checked_fee(
-            &reservation,
-            request.penalty,
-            difference,
-            InvalidField::FeeAboveDifference { difference },
-        )?,
+        (Some(_), false) => fee_within(&reservation, request.penalty, difference)?,
         (Some(_), true) => return Err(Refusal::Invalid(InvalidField::KeepPrice)),
     };
     let mut early = Vec::new();
