@@ -85,7 +85,7 @@ pub(crate) fn check_hold(
 /// Takes the rooms for a new hold from its block.
 pub(crate) fn hold(turn: &mut Turn<'_>, hold: &Reservation, now: Timestamp) {
     if hold.origin.block.is_some() {
-        room_nights::exchange(turn, hold, &Rooms::default(), &room_nights::of_reservation(hold), now);
+        room_nights::update(turn, hold, &Rooms::default(), now);
     }
 }
 
@@ -111,7 +111,7 @@ pub(crate) fn check_change(
         return Ok(());
     }
     // Not `before` and `after`: while a change of the room type awaits its payment, they have one room twice.
-    let booked = room_nights::of_nights(reservation.kept_nights());
+    let booked = room_nights::booked(reservation);
     guest_limit::check(turn, reservation, &booked.taken, &room_nights::after_change(reservation, quote).taken)
 }
 

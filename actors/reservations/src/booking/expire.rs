@@ -38,12 +38,8 @@ pub(crate) fn end_hold(turn: &mut Turn<'_>, mut reservation: Reservation, now: T
         release_rooms(turn, &reservation, now);
         Vec::new()
     } else {
-        room_nights::write(
-            turn,
-            reservation.hotel,
-            &room_nights::of_nights(reservation.kept_nights()).taken,
-            &RoomNights::new(),
-        )
+        let rooms = room_nights::booked(&reservation).taken;
+        room_nights::write(turn, reservation.hotel, &rooms, &RoomNights::new())
     };
     cancel_open_payment(turn, &reservation);
     set_state(turn, &mut reservation, State::Expired);

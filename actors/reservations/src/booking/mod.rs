@@ -237,13 +237,7 @@ fn extend_hold(turn: &mut Turn<'_>, reservation: &mut Reservation, for_change: b
 
 /// Releases the rooms of a reservation and notifies search.
 fn release_rooms(turn: &mut Turn<'_>, reservation: &Reservation, now: Timestamp) {
-    room_nights::exchange(
-        turn,
-        reservation,
-        &room_nights::of_nights(reservation.kept_nights()),
-        &Rooms::default(),
-        now,
-    );
+    room_nights::exchange(turn, reservation, &room_nights::booked(reservation), &Rooms::default(), now);
 }
 
 /// Cancels the open payment of a reservation that has ended. If the bank has already taken the money,

@@ -40,7 +40,7 @@ fn reinstate(turn: &mut Turn<'_>, request: &Reinstate) -> Result<Reservation, Re
     if let Some(block) = block.and_then(|block| turn.get(&BLOCKS, &block)) {
         pick_up::require_open(&block, true)?;
     }
-    let (none, wanted) = (Rooms::default(), room_nights::of_nights(reservation.kept_nights()));
+    let (none, wanted) = (Rooms::default(), room_nights::booked(&reservation));
     // Nights that were over when it was entered need no free room. A hotel with a test clock can return to the server's date.
     let time_zone = zone::in_turn(turn, &reservation.time_zone);
     let booked_at = reservation.created_at().min(turn.now());

@@ -32,6 +32,11 @@ pub(crate) fn of_nights<'a>(nights: impl Iterator<Item = &'a Night>) -> Rooms {
     rooms
 }
 
+/// The rooms of a reservation's stays, whatever its status, and without those of a pending change.
+pub(crate) fn booked(reservation: &Reservation) -> Rooms {
+    of_nights(reservation.kept_nights())
+}
+
 /// The rooms of a reservation after a change to `quote`.
 pub(crate) fn after_change(reservation: &Reservation, quote: &Quote) -> Rooms {
     of_nights(
@@ -154,6 +159,11 @@ pub(crate) fn exchange(
     let mut returned = without(new, &old);
     returned.retain(|place, _| blocked.contains_key(place));
     mark_overbooked(turn, &returned, Date(0));
+}
+
+/// [`exchange`]s the rooms `before` for those that the reservation takes now.
+pub(crate) fn update(turn: &mut Turn<'_>, reservation: &Reservation, before: &Rooms, now: Timestamp) {
+    exchange(turn, reservation, before, &of_reservation(reservation), now);
 }
 
 /// Releases the rooms `before`, takes the rooms `after`, and reports the changed nights to `search` and the

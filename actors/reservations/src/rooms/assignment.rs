@@ -234,14 +234,8 @@ pub(crate) fn fill_around(
         *span = (span.0.min(segment.from), span.1.max(*until));
     }
     for (room_type, (from, until)) in spans {
-        fill(
-            turn,
-            hotel,
-            room_type,
-            (from.plus_days(-MARGIN_DAYS), until.plus_days(MARGIN_DAYS)),
-            today,
-            saved,
-        );
+        let dates = (from.plus_days(-MARGIN_DAYS), until.plus_days(MARGIN_DAYS));
+        fill(turn, hotel, room_type, dates, today, saved);
     }
 }
 

@@ -47,8 +47,8 @@ pub(super) fn occupied_within(turn: &Turn<'_>, room: &Room, nights: Nights) -> N
 }
 
 /// The inventory that these nights of a room take.
-pub(crate) fn taken_by(room: &Room, nights: &NightSet) -> RoomNights {
-    nights.each().map(|night| ((room.room_type, night), 1)).collect()
+pub(crate) fn taken_by(room: &Room, nights: impl Iterator<Item = Date>) -> RoomNights {
+    nights.map(|night| ((room.room_type, night), 1)).collect()
 }
 
 /// Recalculates a stored room's closed nights, their inventory and its vacancies, for `nights` or, with `None`,
@@ -63,8 +63,9 @@ pub(crate) fn recount(turn: &mut Turn<'_>, hotel: HotelId, room: RoomId, nights:
     }
     if before != after {
         let now = clock::now(turn, hotel);
-        room_nights::replace(turn, hotel, &taken_by(&room, &before), &taken_by(&room, &after), now);
-        room_nights::mark_overbooked(turn, &taken_by(&room, &after.without(&before)), Date(0));
+        let [old, new] = [&before, &after].map(|nights| taken_by(&room, nights.each()));
+        room_nights::replace(turn, hotel, &old, &new, now);
+        room_nights::mark_overbooked(turn, &taken_by(&room, after.without(&before).each()), Date(0));
         room.closed = room.closed.without(&before).union(&after);
         chart_changes::put_room(turn, &room);
     }

@@ -10,6 +10,7 @@ use domain::text::is_blank;
 use domain::{Date, Inventory};
 
 use super::assignment::{announce_move, fill_all, fill_around, move_to, require_movable, stays_in};
+use super::closures::taken_by;
 use super::{closures, mark_dirty, open, save};
 use crate::Turn;
 use crate::chart::segments;
@@ -45,14 +46,14 @@ fn add(turn: &mut Turn<'_>, request: AddOutage) -> Result<Room, Refusal> {
         return Err(Refusal::Invalid(InvalidField::TooManyOutages { max: OUTAGES_MAX as u32 }));
     }
     let stays = displaced_stays(turn, &room, nights)?;
-    let rooms = taken_by(&room, nights);
+    let rooms = taken_by(&room, nights.each());
     let closed = room.closed.within(nights);
     // No writes above this line, no refusals below it.
     if is_full {
         let oldest = room.outages.remove(0);
         release(turn, &room, oldest.nights);
     }
-    room_nights::replace(turn, hotel, &closures::taken_by(&room, &closed), &rooms, now);
+    room_nights::replace(turn, hotel, &taken_by(&room, closed.each()), &rooms, now);
     room_nights::mark_overbooked(turn, &rooms, Date(0));
     room.closed = room.closed.without(&closed);
     room.outages.push(Outage { nights, reason, signature });
@@ -122,13 +123,8 @@ pub(crate) fn check_reason(reason: &str) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// The inventory that these nights of a room take.
-pub(crate) fn taken_by(room: &Room, nights: Nights) -> RoomNights {
-    nights.each().map(|night| ((room.room_type, night), 1)).collect()
-}
-
 /// Returns these nights of a room to the inventory.
 pub(super) fn release(turn: &mut Turn<'_>, room: &Room, nights: Nights) {
     let now = clock::now(turn, room.hotel);
-    room_nights::replace(turn, room.hotel, &taken_by(room, nights), &RoomNights::new(), now);
+    room_nights::replace(turn, room.hotel, &taken_by(room, nights.each()), &RoomNights::new(), now);
 }

@@ -3,11 +3,11 @@
 
 use std::collections::BTreeMap;
 
-use contracts::reservations::{ENQUIRIES_MAX, Payer, Reservation, Status};
+use contracts::reservations::{ENQUIRIES_MAX, Payer, Reservation, RoomNights, Status};
 use domain::{Date, HotelId, RoomTypeId};
 use group::View;
 
-use crate::booking::trees::{COUNTED_HOLDS, ENQUIRY_WATCHES, HOLD_COUNTERS};
+use crate::booking::trees::{COUNTED_HOLDS, ENQUIRY_WATCHES, HOLD_COUNTERS, LOST_BOOKINGS, WAITING_MESSAGES};
 use crate::booking::{consistency, privacy};
 use crate::chart::trees::SEGMENTS;
 use crate::events::versions;
@@ -17,18 +17,15 @@ use crate::inventory::chunk::night_at;
 use crate::inventory::room_nights;
 use crate::inventory::trees::CALENDAR;
 use crate::invoices::invariants as invoices;
-use crate::records::{ENQUIRIES, RESERVATIONS, ROOM_TYPES, ROOMS};
+use crate::records::{BLOCKS, ENQUIRIES, RESERVATIONS, ROOM_TYPES, ROOMS};
 use crate::reports::trees::{OPEN_BALANCES, OWED_TO_GUESTS};
 use crate::rooms::trees::TAKEN_NIGHTS;
-use crate::rooms::{outages, vacancies};
-
-/// A number of rooms for each room type and night.
-type Rooms = BTreeMap<(RoomTypeId, Date), i64>;
+use crate::rooms::vacancies;
 
 /// The violations of all invariants. Reservations are most of the state, so they are read once for all of them.
 pub fn all(view: &View<'_>) -> Vec<String> {
     let mut violations = never_more_rooms_taken_than_exist(view);
-    let mut reserved = Rooms::new();
+    let mut reserved = RoomNights::new();
     let mut accounts = crate::companies::invariants::Accounts::default();
     let to_invoice = invoices::due_reservations(view);
     let listed = invoices::listed_reservations(view);
@@ -50,30 +47,11 @@ pub fn all(view: &View<'_>) -> Vec<String> {
         violations.extend(crate::blocks::invariants::a_pick_up_has_its_block(view, &reservation));
         violations.extend(guests::invariants::a_reservation_has_its_guests(view, &reservation));
         if reservation.status().takes_rooms() {
-            for (place, rooms) in room_nights::of_reservation(&reservation).taken {
-                *reserved.entry(place).or_default() += i64::from(rooms);
-            }
+            reserved = room_nights::sum(reserved, &room_nights::of_reservation(&reservation).taken);
         }
     }
     violations.extend(crate::feeds::violations(view));
     violations.extend(vacancies_are_those_of_the_rooms(view));
-    for (_, room) in view.all(&ROOMS) {
-        room.closed.each().for_each(|night| *reserved.entry((room.room_type, night)).or_default() += 1);
-        for place in
-            room.outages.iter().flat_map(|outage| outages::taken_by(&room, outage.nights).into_keys())
-        {
-            *reserved.entry(place).or_default() += 1;
-        }
-    }
-    for (place, rooms) in view.all(&crate::records::BLOCKS).flat_map(|(_, block)| block.blocked()) {
-        *reserved.entry(place).or_default() += i64::from(rooms);
-    }
-    for place in view.all(&crate::booking::trees::WAITING_MESSAGES).flat_map(|(_, claims)| claims).flatten() {
-        *reserved.entry(place).or_default() += 1;
-    }
-    for (place, rooms) in view.all(&crate::booking::trees::LOST_BOOKINGS).flat_map(|(_, lost)| lost.taken) {
-        *reserved.entry(place).or_default() += i64::from(rooms);
-    }
     violations.extend(enquiries_are_bounded_and_expire(view));
     violations.extend(crate::blocks::invariants::all(view));
     violations.extend(a_room_has_one_stay_a_night(view));
@@ -119,8 +97,7 @@ fn never_more_rooms_taken_than_exist(view: &View<'_>) -> Vec<String> {
         for index in 0..32 {
             let night = night_at(chunk, index);
             let taken = row.taken(index);
-            let rooms = row.rooms(index);
-            let rooms = facts.inventory().limit(rooms);
+            let rooms = facts.inventory().limit(row.rooms(index));
             if night >= today && taken > rooms.saturating_add(row.overbooked(index)) {
                 violations.push(format!("{room_type} on {night}: {taken} rooms taken of {rooms}"));
             }
@@ -164,16 +141,28 @@ fn a_room_has_one_stay_a_night(view: &View<'_>) -> Vec<String> {
 
 /// The calendar's count of taken rooms equals the sum of active reservations, outages, closures, blocks, lost
 /// bookings and waiting portal messages.
-fn rooms_taken_are_those_of_live_reservations(view: &View<'_>, mut reserved: Rooms) -> Vec<String> {
+fn rooms_taken_are_those_of_live_reservations(view: &View<'_>, reserved: RoomNights) -> Vec<String> {
+    let closed = view.all(&ROOMS).flat_map(|(_, room)| {
+        let out_of_order = room.outages.iter().flat_map(|outage| outage.nights.each());
+        room.closed.each().chain(out_of_order).map(|night| (room.room_type, night)).collect::<Vec<_>>()
+    });
+    let claimed = view.all(&WAITING_MESSAGES).flat_map(|(_, claims)| claims).flatten();
+    let single = closed.chain(claimed).map(|place| (place, 1));
+    let blocked = view.all(&BLOCKS).flat_map(|(_, block)| block.blocked());
+    let lost = view.all(&LOST_BOOKINGS).flat_map(|(_, lost)| lost.taken);
+    let mut missing = BTreeMap::<(RoomTypeId, Date), i64>::new();
+    for (place, rooms) in reserved.into_iter().chain(single).chain(blocked).chain(lost) {
+        *missing.entry(place).or_default() += i64::from(rooms);
+    }
     for ((room_type, chunk), row) in view.all(&CALENDAR) {
         for index in 0..32 {
-            *reserved.entry((room_type, night_at(chunk, index))).or_default() -= i64::from(row.taken(index));
+            *missing.entry((room_type, night_at(chunk, index))).or_default() -= i64::from(row.taken(index));
         }
     }
     let violation = |((room_type, night), more): ((RoomTypeId, Date), i64)| {
         format!("{room_type} on {night}: reservations take {more} rooms more than the calendar has")
     };
-    reserved.into_iter().filter(|(_, more)| *more != 0).map(violation).collect()
+    missing.into_iter().filter(|(_, more)| *more != 0).map(violation).collect()
 }
 
 /// Each counter is the sum of its counts, and every active count belongs to a hold or a pending change.

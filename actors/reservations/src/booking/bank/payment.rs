@@ -204,7 +204,7 @@ fn confirm_hold(
 /// the stay met them when it was held. Check-in must not be before the business date.
 fn take_rooms_again(turn: &mut Turn<'_>, reservation: &Reservation, now: Timestamp) -> bool {
     let today = Posting::at(turn, reservation, now).today;
-    let rooms = room_nights::of_nights(reservation.kept_nights());
+    let rooms = room_nights::booked(reservation);
     let held = lost_booking::taken(turn, reservation.hotel, reservation.id);
     let own = Rooms { taken: held.clone().unwrap_or_default(), ..Rooms::default() };
     let is_free = reservation.dates().check_in() >= today

@@ -28,7 +28,7 @@ pub(super) fn begin(turn: &mut Turn<'_>, reservation: &mut Reservation, change: 
 /// Ends the pending change, if any, and releases the rooms that only the new stay needs.
 pub(crate) fn end(turn: &mut Turn<'_>, reservation: &mut Reservation, now: Timestamp) {
     let Some(change) = reservation.pending_change() else { return };
-    let old = room_nights::of_nights(reservation.kept_nights());
+    let old = room_nights::booked(reservation);
     let both = room_nights::of_both(&old, &room_nights::after_change(reservation, &change.quote));
     room_nights::exchange(turn, reservation, &both, &old, now);
     give_up(turn, reservation, now);
@@ -59,7 +59,7 @@ pub(crate) fn pay(
         return false;
     };
     let new = room_nights::after_change(reservation, &pending.change.quote);
-    let both = room_nights::of_both(&room_nights::of_nights(reservation.kept_nights()), &new);
+    let both = room_nights::of_both(&room_nights::booked(reservation), &new);
     room_nights::exchange(turn, reservation, &both, &new, now);
     hold_limits::end(turn, reservation.id, End::Settled);
     take_effect(turn, reservation, pending.change, now, false);

@@ -364,13 +364,7 @@ impl<'a> Recorder<'a> {
             paid = (paid - covered).max(0);
         }
         posting.paid_elsewhere(&mut reservation.folio, paid);
-        room_nights::exchange(
-            turn,
-            &reservation,
-            &Rooms::default(),
-            &room_nights::of_reservation(&reservation),
-            now,
-        );
+        room_nights::update(turn, &reservation, &Rooms::default(), now);
         reservation
     }
 }

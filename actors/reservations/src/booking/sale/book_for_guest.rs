@@ -137,13 +137,7 @@ pub(crate) fn book_for_guest(turn: &mut Turn<'_>, request: BookForGuest) -> Resu
     reservation.booker.guest_id = picked.map(|record| record.id).or(held.booker.guest_id);
     if let Some(room) = &room {
         put_into(&mut reservation.stays, room);
-        room_nights::exchange(
-            turn,
-            &held,
-            &room_nights::of_reservation(&held),
-            &room_nights::of_reservation(&reservation),
-            now,
-        );
+        room_nights::update(turn, &reservation, &room_nights::of_reservation(&held), now);
         record(&mut reservation, now, TimelineEvent::RoomAssigned);
     }
     if is_late {
@@ -222,7 +216,7 @@ fn free_room(
     let room = turn.get(&ROOMS, &(quote.hotel, id)).ok_or(Refusal::NoSuchRoom)?;
     let mut stays = quote.stays(&[], 0);
     let stay = put_into(&mut stays, &room).ok_or(Refusal::NoSuchStay)?;
-    assign_room::require_free(turn, &room, stay.check_in(), stay.check_out(), None)?;
+    assign_room::require_free(turn, &room, (stay.check_in(), stay.check_out()), None, None)?;
     if restrictions != Restrictions::SoldElsewhere {
         let wanted = room_nights::of_nights(stays.iter().flat_map(|stay| &stay.nights));
         room_nights::check_exchange(turn, quote.block, &Rooms::default(), &wanted, today)?;

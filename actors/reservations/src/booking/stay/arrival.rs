@@ -73,7 +73,7 @@ pub(in crate::booking) fn mark_no_show(
     let lines_before = reservation.folio.lines.len();
     each(reservation, stays)
         .for_each(|stay| stay.state = StayState::NoShow { final_at, settlement: Settlement::default() });
-    room_nights::exchange(turn, reservation, &before, &room_nights::of_reservation(reservation), now);
+    room_nights::update(turn, reservation, &before, now);
     let posting = Posting::at(turn, reservation, now);
     if reservation.status() == Status::NoShow {
         posting.void_stay(reservation, FeeKind::NoShow, fee);

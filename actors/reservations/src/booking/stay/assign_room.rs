@@ -58,12 +58,8 @@ fn swap_rooms(turn: &mut Turn<'_>, request: &SwapRooms) -> Result<Reservation, R
     let mut displaced = [one.displaced.as_slice(), other.displaced.as_slice()].concat();
     displaced.sort_by_key(|(key, segment)| (segment.from, *key));
     displaced.dedup();
-    rooms::layout::require_rooms_for(
-        turn,
-        first.hotel,
-        &displaced,
-        &[new_rows(&one), new_rows(&other)].concat(),
-    )?;
+    let moved_rows = [new_rows(&one), new_rows(&other)].concat();
+    rooms::layout::require_rooms_for(turn, first.hotel, &displaced, &moved_rows)?;
     if first.id == second.id {
         return move_within(turn, first, &[&one, &other], &displaced);
     }
@@ -132,7 +128,7 @@ fn plan(
         return Err(Refusal::Invalid(InvalidField::FirstNight));
     }
     let displaced = match &room {
-        Some(room) => require_free_except(turn, room, (from, until), Some((id, request.stay)), partner)?,
+        Some(room) => require_free(turn, room, (from, until), Some((id, request.stay)), partner)?,
         None => Vec::new(),
     };
     let left = stay
@@ -197,18 +193,9 @@ fn save_moves(turn: &mut Turn<'_>, mut after: Reservation, moves: &[&Move]) -> R
 
 /// Refuses a room that is out of order, or occupied by a stay other than `own`, on any night in
 /// `from..until`. A closed room accepts only a stay from the portal that closed it.
-pub(in crate::booking) fn require_free(
-    turn: &Turn<'_>,
-    room: &Room,
-    from: Date,
-    until: Date,
-    own: Option<(ReservationId, u16)>,
-) -> Result<(), Refusal> {
-    require_free_except(turn, room, (from, until), own, None).map(drop)
-}
-
+///
 /// In a swap with `partner`, returns the stays that have to make way.
-fn require_free_except(
+pub(in crate::booking) fn require_free(
     turn: &Turn<'_>,
     room: &Room,
     (from, until): (Date, Date),
@@ -223,9 +210,9 @@ fn require_free_except(
     let out_of_order = (from.0..until.0).map(Date).find(|night| room.outage_on(*night).is_some());
     let mut closed = room.closed.within(Nights { from, to: until.plus_days(-1) });
     if !closed.is_empty()
-        && let Some(found) = own.and_then(|(id, _)| find(turn, id))
+        && let Some(reservation) = own.and_then(|(id, _)| find(turn, id))
     {
-        closed = closed.without(&rooms::closures::of_source(turn, room, &found.origin.source));
+        closed = closed.without(&rooms::closures::of_source(turn, room, &reservation.origin.source));
     }
     let first = others
         .iter()

@@ -21,17 +21,11 @@ use crate::inventory::room_nights;
 
 pub(crate) fn check_out(turn: &mut Turn<'_>, request: &CheckOut) -> Result<Reservation, Refusal> {
     let (found, hours) = open_with_hours(turn, request)?;
-    let before = room_nights::of_nights(found.kept_nights());
+    let before = room_nights::booked(&found);
     let departure = found.departure();
     let reservation = checked_out(found, request, &hours)?;
     // No writes above this line, no refusals below it.
-    room_nights::exchange(
-        turn,
-        &reservation,
-        &before,
-        &room_nights::of_nights(reservation.kept_nights()),
-        hours.now,
-    );
+    room_nights::exchange(turn, &reservation, &before, &room_nights::booked(&reservation), hours.now);
     schedule_refund_and_review(turn, &reservation, departure);
     Ok(save(turn, reservation, hours.now))
 }

@@ -106,7 +106,7 @@ pub(in crate::booking) fn undo_no_show(
     let before = room_nights::of_reservation(reservation);
     let settlements = settlements(reservation, stays);
     each(reservation, stays).for_each(|stay| stay.state = StayState::Expected);
-    room_nights::exchange(turn, reservation, &before, &room_nights::of_reservation(reservation), posting.now);
+    room_nights::update(turn, reservation, &before, posting.now);
     for (settlement, stays) in settlements {
         posting.restore(reservation, &stays, settlement);
     }

@@ -314,7 +314,7 @@ impl Revision<'_> {
             collect::restart(turn, reservation);
             booking::record(reservation, now, TimelineEvent::Cancelled);
         }
-        room_nights::exchange(turn, reservation, &before, &room_nights::of_reservation(reservation), now);
+        room_nights::update(turn, reservation, &before, now);
     }
 }
 
