@@ -6,6 +6,7 @@ use contracts::reservations::{ExternalCharge, FolioItem, InvalidField, PriceAgre
 use domain::pricing::{PriceBreakdown, allocate, price_stay};
 use domain::{Date, Hotel, Money};
 
+use crate::booking::quotes;
 use crate::frame::{clock, money_log};
 use crate::hotel::limits::AMOUNT_MAX;
 use crate::{Turn, blocks};
@@ -122,17 +123,10 @@ pub(super) fn of_total(
         let nightly = nights.iter().copied().zip(allocate(steps * increment, weights, increment));
         price_stay(nightly, 1, quote.meals(), &hotel.taxes, quote.currency)
     };
-    // Binary search for the highest room price that, with taxes added, does not exceed the total.
-    let mut low = 0;
-    let mut high = total / increment;
-    if hotel.night_taxes().all(|tax| tax.included) {
-        low = high;
-    }
-    while low < high {
-        let middle = high - (high - low) / 2;
-        (low, high) = if price(middle).total <= total { (middle, high) } else { (low, middle - 1) };
-    }
-    let mut priced = price(low);
+    let max = total / increment;
+    let fits = |steps| price(steps).total <= total;
+    let are_included = hotel.night_taxes().all(|tax| tax.included);
+    let mut priced = price(if are_included { max } else { quotes::highest_price(max, fits) });
     // Tax rounding makes some totals unreachable. The difference goes into the last added tax.
     if priced.total != total {
         priced.taxes.iter_mut().rfind(|tax| !tax.included)?.amount += total - priced.total;

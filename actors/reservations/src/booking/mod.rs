@@ -20,6 +20,7 @@ pub(crate) mod partner;
 pub(crate) mod portal_pause;
 pub(crate) mod privacy;
 pub(crate) mod queries;
+mod quotes;
 pub(crate) mod register;
 pub(crate) mod reinstate;
 mod retax;

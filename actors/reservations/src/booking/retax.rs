@@ -13,12 +13,13 @@ use contracts::reservations::{
     BookedPart, Folio, FolioItem, FolioLine, PortalStay, Quote, Reservation, Stay,
 };
 use domain::pricing::{allocate, round};
-use domain::tourist_tax::{self, Occupancy};
+use domain::tourist_tax::{self};
 use domain::{BookedExtra, Currency, Date, Extra, Hotel, Percent, TaxAmount, TaxDue};
 
 use super::agreed_price::{of_day_use, of_total, set_total};
 use super::change::kept_nights::{Taxes, is_rounding, set_taxes};
 use super::external::channel::conversion::with_tourist_tax;
+use crate::booking::quotes;
 use crate::folio::{self, Posting};
 
 /// The reservation with the hotel's taxes; `None` if it has them. No money moves: staff collects an increase, and refunds a decrease.
@@ -174,8 +175,7 @@ fn is_tourist_tax(line: &FolioLine) -> bool {
 /// The hotel without the taxes per person that a total cannot contain. A complimentary stay has none, and those that exceed a portal's
 /// total are paid at the hotel.
 fn for_total<'a>(mut hotel: Cow<'a, Hotel>, quote: &Quote, is_external: bool) -> Cow<'a, Hotel> {
-    let Quote { stay, guests, children, .. } = quote;
-    let people = Occupancy { check_in: stay.check_in(), nights: stay.length(), guests: *guests, children };
+    let people = quotes::occupancy(quote.stay, quote.guests, &quote.children);
     if quote.total >= tourist_tax::added(&hotel.tourist_taxes, people, quote.currency) {
         return hotel;
     }

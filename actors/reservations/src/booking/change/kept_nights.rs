@@ -4,8 +4,10 @@
 use std::collections::BTreeMap;
 
 use contracts::reservations::{BookedPart, Folio, FolioItem, Quote, Reservation, Status};
-use domain::tourist_tax::{Occupancy, TaxDue, due};
+use domain::tourist_tax::Occupancy;
 use domain::{Date, Hotel, StayDates, TaxAmount, pricing};
+
+use crate::booking::quotes;
 
 /// The number of nights before the business date `today` that a change to `dates` keeps. It is 0 for a hold,
 /// and if the check-in date changes.
@@ -166,18 +168,8 @@ impl Taxes {
     pub fn of(quote: &Quote, nights: impl Fn(Date) -> bool, hotel: &Hotel) -> Self {
         let priced = quote.priced_nights().filter(|(night, _)| nights(*night));
         let percentages = pricing::price_stay(priced, 1, quote.meals(), &hotel.taxes, hotel.currency).taxes;
-        let of_first = |nights| {
-            let people = Occupancy {
-                check_in: quote.stay.check_in(),
-                nights,
-                guests: quote.guests,
-                children: &quote.children,
-            };
-            Self(
-                [TaxDue::Online, TaxDue::AtHotel]
-                    .map(|when| due(&hotel.tourist_taxes, when, people, hotel.currency)),
-            )
-        };
+        let people = quotes::occupancy(quote.stay, quote.guests, &quote.children);
+        let of_first = |nights| Self(quotes::tourist_taxes(hotel, Occupancy { nights, ..people }));
         let add_night =
             |taxes: Self, (before, _)| taxes.plus(&of_first(before + 1), 1).plus(&of_first(before), -1);
         (0..)

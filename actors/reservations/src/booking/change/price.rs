@@ -8,6 +8,7 @@ use domain::{Date, Hotel};
 use protocol::Timestamp;
 
 use super::kept_nights;
+use crate::booking::quotes;
 use crate::hotel::limits::AMOUNT_MAX;
 
 /// The quote for the change. If the request names a stay, that stay must be a separate part of `reservation`.
@@ -97,17 +98,9 @@ fn priced(part: &Quote, booked: &Reservation, hotel: &Hotel, (past, share): (i64
     let at = |steps: i64| {
         kept_nights::with_prices(part, &allocate(steps * increment, &equal, increment), booked, hotel)
     };
-    // Binary search for the highest room price that, with taxes added, does not exceed the total.
-    let mut low = 0;
-    let mut high = share / increment;
-    if at(high).total <= total {
-        low = high;
-    }
-    while low < high {
-        let middle = high - (high - low) / 2;
-        (low, high) = if at(middle).total <= total { (middle, high) } else { (low, middle - 1) };
-    }
-    let mut quote = at(low);
+    let max = share / increment;
+    let fits = |steps| at(steps).total <= total;
+    let mut quote = at(if fits(max) { max } else { quotes::highest_price(max, fits) });
     // Tax rounding makes some totals unreachable. The difference goes into the last added percentage tax.
     if share > 0 && quote.total != total {
         let missing = Some(total - quote.total).filter(|missing| *missing > 0)?;

@@ -265,13 +265,23 @@ fn beside_virtual_card(reservation: &Reservation) -> Result<Option<Money>, Refus
     Ok(Some(Money::new(due - card, reservation.currency)))
 }
 
+/// The amount of a card payment by the booker: `amount`, or without one the amount that is due.
+fn payable_by_booker(
+    turn: &Turn<'_>,
+    reservation: &Reservation,
+    amount: Option<Money>,
+) -> Result<i64, Refusal> {
+    let hotel = frame::hotel(turn, reservation.hotel)?;
+    let payable = receipt::payable(reservation, &hotel, amount, false, Some(Payer::Booker));
+    Ok(payable.map_err(Refusal::NotPayable)?.amount.amount)
+}
+
 #[group::handler]
 fn request_payment(turn: &mut Turn<'_>, command: &RequestPayment) -> Result<Reservation, Refusal> {
     let (mut reservation, now) = open_idle(turn, command)?;
     if reservation.booker.guest.email.is_none() {
         return Err(Refusal::Invalid(InvalidField::NoEmail));
     }
-    let hotel = frame::hotel(turn, reservation.hotel)?;
     // Once the stay is paid, a link is for the rest of the bill.
     let is_paid = reservation.totals().due_for_stay == 0 && reservation.payment_request().is_none();
     let deposit = deposit_by_card(&reservation).filter(|_| reservation.payment_request().is_none());
@@ -280,16 +290,14 @@ fn request_payment(turn: &mut Turn<'_>, command: &RequestPayment) -> Result<Rese
         None if reservation.payment_request().is_none() => beside_virtual_card(&reservation)?,
         amount => amount,
     };
-    let amount = receipt::payable(&reservation, &hotel, amount, false, Some(Payer::Booker))
-        .map_err(Refusal::NotPayable)?
-        .amount;
+    let amount = payable_by_booker(turn, &reservation, amount)?;
     let last = reservation.payment_request().filter(|request| request.reason == RequestReason::Staff);
     let wait_secs = last.map_or(0, |last| last.at.seconds() + LINK_INTERVAL_SECS - now.seconds());
     if wait_secs > 0 {
         return Err(Refusal::LinkJustSent { wait_secs: wait_secs.min(LINK_INTERVAL_SECS) as u32 });
     }
     // No writes above this line, no refusals below it.
-    request(turn, &mut reservation, amount.amount, RequestReason::Staff, now);
+    request(turn, &mut reservation, amount, RequestReason::Staff, now);
     Ok(save(turn, reservation, now))
 }
 
@@ -297,32 +305,27 @@ fn request_payment(turn: &mut Turn<'_>, command: &RequestPayment) -> Result<Rese
 fn retry_charge(turn: &mut Turn<'_>, command: &RetryCharge) -> Result<Reservation, Refusal> {
     let (mut reservation, now) = open_idle(turn, command)?;
     let amount = match command.amount {
-        Some(_) => {
-            let hotel = frame::hotel(turn, reservation.hotel)?;
-            receipt::payable(&reservation, &hotel, command.amount, false, Some(Payer::Booker))
-                .map_err(Refusal::NotPayable)?
-                .amount
-                .amount
-        }
+        Some(_) => payable_by_booker(turn, &reservation, command.amount)?,
         None => reservation.overdue_at(now),
     };
     let (min, max) = reservation.currency.charge_limits().into_inner();
-    match reservation.dues.card {
-        None => return Err(Refusal::NoSavedCard),
-        Some(_) if is_set_back(turn) => return Err(Refusal::ChargesPaused),
-        Some(_) if can_be_undone(&reservation, now) => {
-            return Err(Refusal::WrongStatus { status: Status::NoShow });
-        }
-        // Staff names the amount of a charge that the terms do not ask for.
-        Some(_) if amount == 0 => {
-            let wrong = |due| NotPayable::WrongAmount { due, in_full: false };
-            return Err(Refusal::NotPayable(bill(&reservation).map_or(NotPayable::Paid, wrong)));
-        }
-        Some(_) if amount < min => {
-            let amount = Money::new(amount, reservation.currency);
-            return Err(Refusal::NotPayable(NotPayable::BeyondBankLimits { amount }));
-        }
-        Some(_) => {}
+    if reservation.dues.card.is_none() {
+        return Err(Refusal::NoSavedCard);
+    }
+    if is_set_back(turn) {
+        return Err(Refusal::ChargesPaused);
+    }
+    if can_be_undone(&reservation, now) {
+        return Err(Refusal::WrongStatus { status: Status::NoShow });
+    }
+    // Staff names the amount of a charge that the terms do not ask for.
+    if amount == 0 {
+        let wrong = |due| NotPayable::WrongAmount { due, in_full: false };
+        return Err(Refusal::NotPayable(bill(&reservation).map_or(NotPayable::Paid, wrong)));
+    }
+    if amount < min {
+        let amount = Money::new(amount, reservation.currency);
+        return Err(Refusal::NotPayable(NotPayable::BeyondBankLimits { amount }));
     }
     let chargeable = mandate::chargeable(turn, &reservation);
     if chargeable < command.amount.map_or(min, |_| amount) {

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use contracts::reservations::{
     DiscountSize, FolioLine, InvalidField, NAMED_LINES_MAX, Payer, PostLine, Reservation,
 };
-use domain::Percent;
 use domain::pricing::round;
+use domain::{Currency, Percent};
 
 use crate::folio::Posting;
 use crate::folio::discounts::{NIGHTS, left, rank};
@@ -37,12 +37,16 @@ pub(super) fn grant(
             round(i128::from(charges) * percent.millionths(), Percent::WHOLE, reservation.currency)
         }
     };
-    let increment = reservation.currency.rounding_increment();
-    if !(1..=max).contains(&amount) || amount % increment != 0 {
-        return Err(InvalidField::Amount { min: increment, max, increment });
-    }
+    check_amount(amount, max, reservation.currency)?;
     posting.discount(reservation, amount, &order);
     Ok(())
+}
+
+/// Refuses an amount that is not positive, exceeds `max`, or is no multiple of the currency's rounding increment.
+pub(super) fn check_amount(amount: i64, max: i64, currency: Currency) -> Result<(), InvalidField> {
+    let increment = currency.rounding_increment();
+    let is_valid = (1..=max).contains(&amount) && amount % increment == 0;
+    is_valid.ok_or(InvalidField::Amount { min: increment, max, increment })
 }
 
 /// Exempts some guests of a stay from its tourist taxes.

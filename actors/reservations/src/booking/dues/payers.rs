@@ -8,6 +8,7 @@ use contracts::reservations::{
 };
 
 use super::collect::require_idle;
+use super::discounts::check_amount;
 use super::postings::open_folio;
 use crate::Turn;
 use crate::booking::{author, save};
@@ -70,9 +71,7 @@ fn split_line(turn: &mut Turn<'_>, request: &SplitLine) -> Result<Reservation, R
     // A discount of another system can be without its charges.
     let left = rest.min(before.folio.sum_of(line.payer, FolioItem::is_charge)).max(0);
     let max = (line.amount - 1).min(if stays_whole { left } else { line.amount }) / increment * increment;
-    if !(1..=max).contains(&request.amount) || request.amount % increment != 0 {
-        return Err(Refusal::Invalid(InvalidField::Amount { min: increment, max, increment }));
-    }
+    check_amount(request.amount, max, before.currency).map_err(Refusal::Invalid)?;
     let mut after = before.clone();
     if stays_whole {
         posting.share_line(&mut after, number, request.amount, payer);

@@ -53,24 +53,16 @@ fn post_line(turn: &mut Turn<'_>, request: PostLine) -> Result<PostedLine, Refus
     }
     let currency = reservation.currency;
     let since = reservation.folio.lines.len();
-    let check_amount = |amount: i64, max| {
-        let increment = currency.rounding_increment();
-        let is_valid = (1..=max).contains(&amount) && amount % increment == 0;
-        is_valid.then_some(amount).ok_or(Refusal::Invalid(InvalidField::Amount {
-            min: increment,
-            max,
-            increment,
-        }))
-    };
+    let check_amount =
+        |amount| discounts::check_amount(amount, AMOUNT_MAX, currency).map_err(Refusal::Invalid);
     let mut why = None;
     match request.line.clone() {
         NewLine::Charge { description, amount, tax } => {
             if is_blank(&description) || description.chars().count() > DESCRIPTION_CHARS_MAX {
-                return Err(Refusal::Invalid(InvalidField::Description {
-                    chars_max: DESCRIPTION_CHARS_MAX as u32,
-                }));
+                let chars_max = DESCRIPTION_CHARS_MAX as u32;
+                return Err(Refusal::Invalid(InvalidField::Description { chars_max }));
             }
-            let amount = check_amount(amount, AMOUNT_MAX)?;
+            check_amount(amount)?;
             let tax = included_tax(&hotel, tax, posting.today)?;
             let extra = Article { id: ExtraId(0), name: description, amount, tax, liability: None }.into();
             posting.incidental(&mut reservation, &once(extra, 1, posting.today), stay);
@@ -90,7 +82,8 @@ fn post_line(turn: &mut Turn<'_>, request: PostLine) -> Result<PostedLine, Refus
                 return Err(Refusal::Invalid(InvalidField::FixedPrice));
             }
             let listed = listed.ok_or(Refusal::Invalid(InvalidField::UnknownExtra))?.clone();
-            let extra = Article { amount: check_amount(amount, AMOUNT_MAX)?, ..listed }.into();
+            check_amount(amount)?;
+            let extra = Article { amount, ..listed }.into();
             posting.incidental(&mut reservation, &once(extra, 1, posting.today), stay);
         }
         NewLine::Discount { size, lines, reason } => {
@@ -190,22 +183,16 @@ fn reverse_line(turn: &mut Turn<'_>, request: &ReverseLine) -> Result<PostedLine
 #[group::handler]
 fn get_line(view: &View<'_>, caller: &Principal, request: &GetFolioLine) -> Result<ListedLine, Refusal> {
     let may = |reservation: &Reservation, scope| contracts::staff_may(caller, reservation.hotel, scope);
-    let reservation = view
-        .get(&RESERVATIONS, &request.reservation)
-        .filter(|reservation| may(reservation, scope::FOLIO_WRITE));
-    let reservation = reservation.ok_or(Refusal::NoSuchReservation)?;
+    let stored = view.get(&RESERVATIONS, &request.reservation);
+    let reservation =
+        stored.filter(|stored| may(stored, scope::FOLIO_WRITE)).ok_or(Refusal::NoSuchReservation)?;
     let is_shown = |line: &&FolioLine| {
         line.by.as_deref() == Some(caller.effective_subject()) || may(&reservation, scope::RESERVATIONS_READ)
     };
     let line = reservation.folio.line(request.line).filter(is_shown).ok_or(Refusal::NoSuchLine)?.clone();
     let invoice = reservation.invoice_of_line(request.line);
-    Ok(ListedLine {
-        reservation: reservation.id,
-        number: request.line,
-        line,
-        currency: reservation.currency,
-        invoice,
-    })
+    let Reservation { id, currency, .. } = reservation;
+    Ok(ListedLine { reservation: id, number: request.line, line, currency, invoice })
 }
 
 /// [`frame::open`], for a command that posts to the folio.

@@ -2,17 +2,15 @@
 
 use contracts::reservations::{
     EXTERNAL_ID_CHARS_MAX, ExternalCharge, ExternalReservation, ExternalStatus, ExternalStay, InvalidField,
-    Nights, PARTS_MAX, PaymentSchedule, Quote, Source, check_children, check_party,
+    Nights, PARTS_MAX, Quote, Source, check_children, check_party,
 };
 use domain::text::is_blank;
-use domain::tourist_tax::{Occupancy, due};
-use domain::{Date, Hotel, TaxDue};
+use domain::{Date, Hotel};
 use jiff::tz::TimeZone;
-use protocol::Timestamp;
 
 use super::details;
 use crate::booking::agreed_price::{of_day_use, set_total};
-use crate::booking::check_guest_name;
+use crate::booking::{check_guest_name, quotes};
 use crate::frame::zone;
 use crate::hotel::limits::AMOUNT_MAX;
 use crate::inventory::calendar::check_bounds;
@@ -44,8 +42,7 @@ pub(super) fn checked(
     if !(0..=AMOUNT_MAX).contains(&commission) {
         return Err(InvalidField::Commission);
     }
-    check_guest_name(Some(&external.guest.name), true)
-        .map_err(|_| InvalidField::GuestName { chars_max: 120 })?;
+    check_guest_name(Some(&external.guest.name), true)?;
     details::check(external)?;
     if !(1..=PARTS_MAX).contains(&external.stays.len()) {
         return Err(InvalidField::TooManyParts { max: PARTS_MAX as u32 });
@@ -61,10 +58,9 @@ pub(super) fn checked(
         }
         let price = quote.total;
         let charge = of_day_use(&mut quote, price, hotel)?;
-        charges.extend(
-            (!matches!(external.status, ExternalStatus::Cancelled | ExternalStatus::NoShow))
-                .then_some(charge),
-        );
+        if !matches!(external.status, ExternalStatus::Cancelled | ExternalStatus::NoShow) {
+            charges.push(charge);
+        }
     }
     if !(0..=paid_max).contains(&external.paid) {
         return Err(InvalidField::Paid);
@@ -80,11 +76,8 @@ pub(super) fn checked(
 }
 
 pub(super) fn of_stay(stay: &ExternalStay, hotel: &Hotel, zone: &TimeZone) -> Result<Quote, InvalidField> {
-    let room_type = hotel
-        .room_types
-        .iter()
-        .find(|known| known.id == stay.room_type)
-        .ok_or(InvalidField::UnknownRoomType)?;
+    let room_type = hotel.room_types.iter().find(|known| known.id == stay.room_type);
+    let room_type = room_type.ok_or(InvalidField::UnknownRoomType)?;
     let plan = stay.rate_plan.map_or(room_type.rate_plans.first(), |plan| room_type.rate_plan(plan));
     let plan = plan.ok_or(InvalidField::UnknownRatePlan)?;
     check_bounds(Nights { from: stay.dates.check_in(), to: stay.dates.check_in() })
@@ -94,58 +87,15 @@ pub(super) fn of_stay(stay: &ExternalStay, hotel: &Hotel, zone: &TimeZone) -> Re
     children.sort_unstable();
     // Children can have a room of their own, so the check assumes one more adult.
     check_party(guests, 1).and_then(|()| check_children(guests.saturating_add(1), &children))?;
-    let people = Occupancy {
-        check_in: stay.dates.check_in(),
-        nights: stay.dates.length(),
-        guests,
-        children: &children,
-    };
-    let [taxes, taxes_at_hotel] =
-        [TaxDue::Online, TaxDue::AtHotel].map(|when| due(&hotel.tourist_taxes, when, people, hotel.currency));
-    let mut quote = Quote {
-        hotel: hotel.id,
-        room_type: room_type.id,
-        rate_plan: plan.id,
-        room_name: room_type.name.clone(),
-        plan_name: plan.name.clone(),
-        time_zone: hotel.time_zone.clone(),
-        stay: stay.dates,
-        rooms: 1,
-        guests,
-        currency: hotel.currency,
-        nightly: Vec::new(),
-        total: 0,
-        taxes,
-        policy: zone::CheckIn::new(zone, stay.dates.check_in(), hotel.times.check_in)
-            .policy(&plan.cancellation),
-        expires_at: Timestamp::default(),
-        meal_plan: plan.meal_plan,
-        meal_amount: plan.meal_amount,
-        taxes_at_hotel,
-        children,
-        nights_over: 0,
-        untouched_nights: Vec::new(),
-        room_prices: Vec::new(),
-        extras: Vec::new(),
-        promo_code: None,
-        savings: 0,
-        payment: PaymentSchedule::AT_HOTEL,
-        combined: Vec::new(),
-        part_number: 0,
-        is_kept: false,
-        list_total: None,
-        changed_room: None,
-        block: None,
-        company: None,
-        routing: contracts::reservations::Routing::default(),
-    };
+    let people = quotes::occupancy(stay.dates, guests, &children);
+    let check_in = zone::CheckIn::new(zone, stay.dates.check_in(), hotel.times.check_in);
+    let mut quote = quotes::unpriced(hotel, room_type, plan, stay.dates, check_in, people);
     let has_prices = stay.nightly.len() == stay.dates.length() as usize
         && stay.nightly.iter().all(|price| (0..=AMOUNT_MAX).contains(price));
     if !has_prices && !stay.nightly.is_empty() {
         return Err(InvalidField::Total);
     }
-    check_guest_name(stay.guest_name.as_deref(), true)
-        .map_err(|_| InvalidField::GuestName { chars_max: 120 })?;
+    check_guest_name(stay.guest_name.as_deref(), true)?;
     set_total(&mut quote, stay.total, &stay.nightly, hotel)?;
     Ok(quote)
 }

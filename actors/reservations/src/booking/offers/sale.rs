@@ -3,11 +3,11 @@
 use std::borrow::Cow;
 
 use contracts::reservations::{
-    BookedDiscounts, BookedPart, CancelledBy, InvalidField, Night, OFFER_SECS, Offer, Policy, Quote,
-    ROOMS_MAX, Refusal, Reservation, RoomNights, Share, Status, continued_stays,
+    BookedDiscounts, BookedPart, CancelledBy, InvalidField, Night, OFFER_SECS, Offer, PaymentSchedule,
+    Policy, Quote, ROOMS_MAX, Refusal, Reservation, RoomNights, Share, Status, continued_stays,
 };
 use domain::party::distribute;
-use domain::tourist_tax::{Occupancy, TaxDue, due};
+use domain::tourist_tax::Occupancy;
 use domain::{Date, Hotel, Promotion, RatePlan, RatePlanId, RoomType, StayDates, pricing};
 use group::View;
 use jiff::tz::TimeZone;
@@ -18,6 +18,7 @@ use super::discounts::Discounts;
 use super::nightly::StayToPrice;
 use crate::booking::cancel::cancelled_by;
 use crate::booking::change::{dates, kept_nights, terms};
+use crate::booking::quotes;
 use crate::booking::sale::deposit;
 use crate::frame::zone;
 use crate::inventory::booking_window::BookingWindow;
@@ -147,13 +148,8 @@ impl<'a> Sale<'a> {
                 }
             };
             let free = stay.nights().skip(nights_over.into()).filter(is_sold).map(free);
-            Some(Stock {
-                room_type,
-                rooms_left: free.min().unwrap_or(ROOMS_MAX),
-                calendar,
-                is_restricted,
-                closed_plans,
-            })
+            let rooms_left = free.min().unwrap_or(ROOMS_MAX);
+            Some(Stock { room_type, rooms_left, calendar, is_restricted, closed_plans })
         };
         Ok(Self {
             shop,
@@ -180,13 +176,14 @@ impl<'a> Sale<'a> {
         if (rooms_left < rooms && !self.shop.includes_sold_out) || !room_type.fits(guests, children, rooms) {
             return Vec::new();
         }
+        let today = self.shop.window.today;
         let first_open = self.stay.check_in().plus_days(self.nights_over.into());
         let own = self.own.filter(|own| own.found.currency == self.shop.hotel.currency);
         let wanted = StayToPrice {
             stay: self.stay,
             parties: distribute(guests, children, rooms),
             discounts: self.discounts,
-            today: self.shop.window.today,
+            today,
             continued: own
                 .map(|own| continued_stays(&own.found.stays, first_open, rooms))
                 .unwrap_or_default(),
@@ -196,14 +193,7 @@ impl<'a> Sale<'a> {
         let is_waived = |obstacle, plan: &RatePlan| {
             self.shop.is_overridden
                 || self.own.is_some_and(|own| {
-                    dates::is_waived(
-                        obstacle,
-                        &own.found,
-                        plan,
-                        (self.stay, rooms),
-                        own.by_guest,
-                        self.shop.window.today,
-                    )
+                    dates::is_waived(obstacle, &own.found, plan, (self.stay, rooms), own.by_guest, today)
                 })
         };
         let adds_rooms = self.own.is_some_and(|own| dates::adds_rooms(&own.found, rooms, own.by_guest));
@@ -222,20 +212,13 @@ impl<'a> Sale<'a> {
             }
             plan.active
                 && (!plan.is_private || self.shop.company.rate_plans.contains(&plan.id))
-                && plan
-                    .rules
-                    .obstacles(self.stay, self.shop.window.today)
-                    .all(|obstacle| is_waived(obstacle, plan))
+                && plan.rules.obstacles(self.stay, today).all(|obstacle| is_waived(obstacle, plan))
         };
-        let people =
-            Occupancy { check_in: self.stay.check_in(), nights: self.stay.length(), guests, children };
-        let quotes = room_type
-            .rate_plans
-            .iter()
-            .filter(is_sold)
-            .filter_map(|plan| self.quote(stock, plan, &wanted, people));
+        let people = quotes::occupancy(self.stay, guests, children);
+        let plans = room_type.rate_plans.iter().filter(is_sold);
+        let priced = plans.filter_map(|plan| self.quote(stock, plan, &wanted, people));
         let offer = |quote| Offer { quote, sleeps: room_type.sleeps, rooms_left };
-        quotes.filter_map(|quote| self.as_change(quote)).map(offer).collect()
+        priced.filter_map(|quote| self.as_change(quote)).map(offer).collect()
     }
 
     fn quote(
@@ -254,51 +237,29 @@ impl<'a> Sale<'a> {
         let nights = self.stay.nights().zip(priced.nightly.iter().copied());
         let meals = plan.meal_amount.saturating_mul(domain::party::diners(people.guests, people.children));
         let price = pricing::price_stay(nights, 1, meals, &hotel.taxes, hotel.currency);
-        let [online, taxes_at_hotel] = [TaxDue::Online, TaxDue::AtHotel]
-            .map(|when| due(&hotel.tourist_taxes, when, people, hotel.currency));
+        let unpriced = quotes::unpriced(hotel, stock.room_type, plan, self.stay, self.check_in, people);
         let has_bank = self.shop.has_bank;
         let days_ahead = self.stay.check_in().0 - self.shop.window.today.0;
         let booking =
             deposit::Booking { hotel, has_bank, is_agreed: false, check_in: self.check_in, days_ahead, now };
         Some(Quote {
-            hotel: hotel.id,
-            room_type: stock.room_type.id,
-            rate_plan: plan.id,
-            room_name: stock.room_type.name.clone(),
-            plan_name: plan.name.clone(),
-            time_zone: hotel.time_zone.clone(),
-            stay: self.stay,
             rooms: wanted.parties.len() as u32,
-            guests: people.guests,
-            currency: hotel.currency,
             nightly: priced.nightly,
-            total: online.iter().fold(price.total, |total, tax| total.saturating_add(tax.amount)),
-            taxes: price.taxes.into_iter().chain(online).collect(),
-            policy: Policy { discounts, ..self.check_in.policy(&plan.cancellation) },
+            total: unpriced.taxes.iter().fold(price.total, |total, tax| total.saturating_add(tax.amount)),
+            taxes: price.taxes.into_iter().chain(unpriced.taxes).collect(),
+            policy: Policy { discounts, ..unpriced.policy },
             expires_at: now.plus_secs(OFFER_SECS),
-            meal_plan: plan.meal_plan,
-            meal_amount: plan.meal_amount,
-            taxes_at_hotel,
-            children: people.children.to_vec(),
-            nights_over: 0,
-            untouched_nights: Vec::new(),
             room_prices: priced.room_prices,
-            extras: Vec::new(),
             promo_code: company.code.clone().or_else(|| self.promo_code.clone().filter(|_| has_code)),
             savings: priced.savings,
             payment: if company.routing.bills_rooms() {
-                contracts::reservations::PaymentSchedule::AT_HOTEL
+                PaymentSchedule::AT_HOTEL
             } else {
                 booking.schedule(plan.payment)
             },
-            combined: Vec::new(),
-            part_number: 0,
-            is_kept: false,
-            list_total: None,
-            changed_room: None,
             company: company.company,
             routing: company.routing,
-            block: None,
+            ..unpriced
         })
     }
 

@@ -11,6 +11,7 @@ use domain::{Date, Hotel, Money, RatePlanId, RoomType, RoomTypeId, StayDates, Ta
 
 use super::{Revision, base};
 use crate::booking::external::quote;
+use crate::booking::quotes;
 use crate::hotel::limits::AMOUNT_MAX;
 
 /// The maximum number of periods of [`StayDates::NIGHTS_MAX`] nights in one booking.
@@ -76,9 +77,7 @@ pub(in crate::booking) fn with_tourist_tax(mut hotel: Hotel, collected: ChannelT
 
 /// The hotel's tourist tax that a portal's amount stands for, so that both have one account.
 fn tourist_tax(hotel: &Hotel, people: Occupancy<'_>) -> TaxAmount {
-    let own =
-        [TaxDue::Online, TaxDue::AtHotel].map(|when| due(&hotel.tourist_taxes, when, people, hotel.currency));
-    own.into_iter().flatten().next().unwrap_or_else(|| {
+    quotes::tourist_taxes(hotel, people).into_iter().flatten().next().unwrap_or_else(|| {
         let rule = hotel.taxes.iter().find(|tax| tax.kind == TaxKind::Tourist);
         TaxAmount {
             id: rule.map(|tax| tax.id.clone()).unwrap_or_default(),
@@ -278,12 +277,7 @@ impl Revision<'_> {
         let hotel = &*self.recorder.hotel.after_nights(self.nights_before(stay));
         let mut room = external(stay, None);
         let guests = stay.adults.saturating_add(stay.children.len() as u32);
-        let people = Occupancy {
-            check_in: stay.dates.check_in(),
-            nights: stay.dates.length(),
-            guests,
-            children: &stay.children,
-        };
+        let people = quotes::occupancy(stay.dates, guests, &stay.children);
         let taxes = due(&hotel.tourist_taxes, TaxDue::Online, people, hotel.currency);
         let per_person = taxes.iter().map(|tax| tax.amount).fold(0, i64::saturating_add);
         let stated = stay.tourist_tax.min(room.total);
