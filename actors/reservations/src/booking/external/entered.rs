@@ -10,10 +10,10 @@ use contracts::scope;
 use domain::text::is_blank;
 use domain::{Hotel, Money};
 
-use super::Recorder;
 use super::channel::base;
+use super::{Recorder, find_by_key};
 use crate::booking::indexes::BY_EXTERNAL_ID;
-use crate::booking::{find, record, require_guest, require_status, save};
+use crate::booking::{record, require_guest, require_status, save};
 use crate::folio::Posting;
 use crate::frame::{access, money_log};
 use crate::hotel::limits::AMOUNT_MAX;
@@ -76,7 +76,7 @@ pub(in crate::booking) fn check(
     let holder = turn.get(&BY_EXTERNAL_ID, &(hotel.id, booking_key(&entry.channel, &entry.id)));
     // A file without sources has the number too, unless that reservation has been given a portal since.
     let holder = holder.or_else(|| {
-        let import = find(turn, turn.get(&BY_EXTERNAL_ID, &(hotel.id, booking_key("", &entry.id)))?)?;
+        let import = find_by_key(turn, (hotel.id, booking_key("", &entry.id)))?;
         matches!(import.origin.source, Source::Import { .. }).then_some(import.id)
     });
     if let Some(other) = holder.filter(|id| own.is_none_or(|own| own.id != *id)) {

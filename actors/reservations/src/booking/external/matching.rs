@@ -120,18 +120,15 @@ impl<'a> Profile<'a> {
 
     /// The hotel's reservations of the other kind that may be this booking, the likeliest first.
     pub(super) fn in_view(&self, view: &View<'_>, hotel: HotelId) -> Vec<(Likeness, Reservation)> {
-        let mut ids = BTreeSet::new();
-        for key in self.number_keys(!self.is_import).chain(self.arrival_keys(!self.is_import)) {
-            ids.extend(
-                view.scan(&BY_LIKENESS, &(hotel, key)).take(CANDIDATES_MAX).map(|((_, _, id), ())| id),
-            );
-        }
+        let entries =
+            self.search_keys().flat_map(|key| view.scan(&BY_LIKENESS, &(hotel, key)).take(CANDIDATES_MAX));
+        let ids: BTreeSet<ReservationId> = entries.map(|((_, _, id), ())| id).collect();
         self.ranked(ids.iter().filter_map(|id| view.get(&RESERVATIONS, id)))
     }
 
     /// [`Self::in_view`], in a turn.
     pub(super) fn in_turn(&self, turn: &Turn<'_>, hotel: HotelId) -> Vec<(Likeness, Reservation)> {
-        self.read(turn, hotel, self.number_keys(!self.is_import).chain(self.arrival_keys(!self.is_import)))
+        self.read(turn, hotel, self.search_keys())
     }
 
     /// The first with [`Likeness::Number`]. It reads no others, so that a large import stays fast.
@@ -172,6 +169,11 @@ impl<'a> Profile<'a> {
         let mut all: Vec<_> = candidates.filter_map(judged).collect();
         all.sort_by_key(|(likeness, reservation)| (*likeness, reservation.booked_total() != self.total));
         all
+    }
+
+    /// The keys under which a booking of the other kind would be listed.
+    fn search_keys(&self) -> impl Iterator<Item = u64> {
+        self.number_keys(!self.is_import).chain(self.arrival_keys(!self.is_import))
     }
 
     fn number_keys(&self, is_import: bool) -> impl Iterator<Item = u64> {

@@ -15,12 +15,13 @@ use contracts::reservations::{
     BookingNumber, CancelledBy, CompanyRefusal, ExternalReservation, ExternalStatus, FeeKind, FolioItem,
     Hold, InvalidField, InvoicedBy, Owner, PortalMoney, PortalRecord, PreviewRecording, RECORDED_MAX,
     ROOM_NUMBER_CHARS_MAX, RecordOutcome, RecordReservations, Recorded, Refusal, Reservation, Settlement,
-    Source, State, Status, StayState, TimelineEntry, TimelineEvent,
+    Source, State, Status, Stay, StayState, TimelineEntry, TimelineEvent,
 };
 use contracts::scope;
 use domain::text::lower_case;
 use domain::{Date, Hotel, HotelId, ReservationId, StayDates};
 use group::View;
+use jiff::tz::TimeZone;
 use protocol::Principal;
 
 use self::matching::{Likeness, Profile};
@@ -46,11 +47,11 @@ fn record_reservations(turn: &mut Turn<'_>, request: RecordReservations) -> Resu
 /// Records reservations without checking the caller's rights.
 pub(crate) fn record_all(turn: &mut Turn<'_>, request: RecordReservations) -> Result<Vec<Recorded>, Refusal> {
     let hotel = frame::hotel(turn, request.hotel)?;
-    let zone = zone::in_turn(turn, &hotel.time_zone);
-    let now = clock::now(turn, hotel.id);
+    let recorder = Recorder::new(turn, &hotel);
+    let today = zone::today(&recorder.zone, recorder.posting.now);
     let mut quotes = Vec::new();
     for (index, external) in (0..).zip(&request.reservations) {
-        let quote = quote::checked(external, &hotel, &zone, zone::today(&zone, now));
+        let quote = quote::checked(external, &hotel, &recorder.zone, today);
         quotes.push(quote.map_err(|why| Refusal::InvalidItem { index, why })?);
     }
     let mut companies = request.reservations.iter().filter_map(|external| external.details.company);
@@ -58,13 +59,8 @@ pub(crate) fn record_all(turn: &mut Turn<'_>, request: RecordReservations) -> Re
         return Err(CompanyRefusal::Unknown.into());
     }
     // No writes above this line, no refusals below it.
-    let recorder = Recorder::new(turn, &hotel);
-    Ok(request
-        .reservations
-        .into_iter()
-        .zip(quotes)
-        .map(|(external, quote)| recorder.record(turn, &external, &quote))
-        .collect())
+    let priced = request.reservations.iter().zip(&quotes);
+    Ok(priced.map(|(external, quote)| recorder.record(turn, external, quote)).collect())
 }
 
 #[group::handler]
@@ -123,10 +119,8 @@ fn arrived(external: &ExternalReservation) -> Option<Arrived<'_>> {
 
 fn compare(known: &Reservation, external: &ExternalReservation) -> RecordOutcome {
     let has = |dates: StayDates| {
-        known
-            .stays
-            .iter()
-            .any(|own| (own.check_in(), own.check_out()) == (dates.check_in(), dates.check_out()))
+        let is_same = |own: &Stay| (own.check_in(), own.check_out()) == (dates.check_in(), dates.check_out());
+        known.stays.iter().any(is_same)
     };
     let is_same = match (known.status(), external.status) {
         (Status::Cancelled, ExternalStatus::Cancelled) | (Status::CheckedOut | Status::NoShow, _) => true,
@@ -151,13 +145,17 @@ pub(crate) fn key(hotel: HotelId, source: &Source) -> (HotelId, u128) {
     (hotel, booking_key(channel, id))
 }
 
+/// The reservation with this [`key`].
+fn find_by_key(turn: &Turn<'_>, key: (HotelId, u128)) -> Option<Reservation> {
+    find(turn, turn.get(&BY_EXTERNAL_ID, &key)?)
+}
+
 /// The keys under which a reservation may be stored. The same file may have been imported before without
 /// channel names.
 fn keys(hotel: HotelId, source: &Source) -> impl Iterator<Item = (HotelId, u128)> {
-    let unnamed = if let Source::Import { id, name: Some(_) } = source {
-        Some((hotel, booking_key("", id)))
-    } else {
-        None
+    let unnamed = match source {
+        Source::Import { id, name: Some(_) } => Some((hotel, booking_key("", id))),
+        _ => None,
     };
     std::iter::once(key(hotel, source)).chain(unnamed)
 }
@@ -172,6 +170,7 @@ fn own_number(source: &Source) -> Option<(u64,)> {
 /// The context shared by all reservations of a request.
 struct Recorder<'a> {
     hotel: &'a Hotel,
+    zone: TimeZone,
     posting: Posting,
     /// The business date by the server's clock. A hotel with a test clock can return to this date.
     server_date: Date,
@@ -183,7 +182,7 @@ impl<'a> Recorder<'a> {
         let now = clock::now(turn, hotel.id);
         let posting =
             Posting { now, today: hotel.times.business_date(&zone, now), vat_on_fees: hotel.vat_on_fees };
-        Self { hotel, posting, server_date: hotel.times.business_date(&zone, turn.now()) }
+        Self { hotel, posting, server_date: hotel.times.business_date(&zone, turn.now()), zone }
     }
 
     fn record(&self, turn: &mut Turn<'_>, external: &ExternalReservation, priced: &Priced) -> Recorded {
@@ -194,13 +193,10 @@ impl<'a> Recorder<'a> {
         let known = known.and_then(|id| find(turn, id)).filter(|known| known.hotel == self.hotel.id);
         let known = known.or_else(|| Profile::of_row(external)?.by_number(turn, self.hotel.id));
         if let Some(known) = known {
-            return Recorded {
-                reservation: known.id,
-                outcome: compare(&known, external),
-                overbooked: Vec::new(),
-            };
+            let outcome = compare(&known, external);
+            return Recorded { reservation: known.id, outcome, overbooked: Vec::new() };
         }
-        let stored = |key| find(turn, turn.get(&BY_EXTERNAL_ID, &key)?);
+        let stored = |key| find_by_key(turn, key);
         if let Some(stay) = arrived(external).and_then(|arrived| arrived.find(self.hotel, stored)) {
             let reservation = stay.id;
             let outcome = channel::imported::complete(turn, self.hotel, stay, external);
@@ -270,7 +266,7 @@ impl<'a> Recorder<'a> {
         let dates = priced.quote.stay;
         let details = &external.details;
         let now = self.posting.now;
-        let booked_at = details.booked_at.map_or(self.posting.now, |at| at.min(self.posting.now));
+        let booked_at = details.booked_at.map_or(now, |at| at.min(now));
         let hold = Hold {
             quote: priced.quote.clone(),
             guest: external.guest.clone(),
@@ -320,11 +316,9 @@ impl<'a> Recorder<'a> {
             ExternalStatus::Confirmed => posting.open(&mut reservation),
             ExternalStatus::CheckedIn => {
                 posting.open(&mut reservation);
-                reservation
-                    .stays
-                    .iter_mut()
-                    .filter(|stay| stay.check_in() <= self.posting.today.max(dates.check_in()))
-                    .for_each(|stay| stay.state = StayState::InHouse);
+                let last_arrival = self.posting.today.max(dates.check_in());
+                let arrived = reservation.stays.iter_mut().filter(|stay| stay.check_in() <= last_arrival);
+                arrived.for_each(|stay| stay.state = StayState::InHouse);
             }
             ExternalStatus::CheckedOut => {
                 if !details.is_day_use {

@@ -286,18 +286,19 @@ impl Revision<'_> {
             room.nightly.iter_mut().for_each(|price| *price = (*price - each).max(0));
             room.total -= stated;
             let untaxed = with_tourist_tax(hotel.clone(), ChannelTouristTax::RemittedByChannel);
-            let mut quote = quote::of_stay(&room, &untaxed, &self.zone)?;
+            let mut quote = quote::of_stay(&room, &untaxed, &self.recorder.zone)?;
             quote.taxes.push(TaxAmount { amount: stated, ..tourist_tax(hotel, people) });
             quote.total += stated;
             quote
         } else if (1..per_person).contains(&room.total) {
             // The total is too small to include the tourist taxes, so they are payable at the hotel.
-            quote::of_stay(&room, &with_tourist_tax(hotel.clone(), ChannelTouristTax::AtHotel), &self.zone)?
+            let taxed_at_hotel = with_tourist_tax(hotel.clone(), ChannelTouristTax::AtHotel);
+            quote::of_stay(&room, &taxed_at_hotel, &self.recorder.zone)?
         } else {
             // Tourist taxes do not depend on the price, so they are deducted before the total is split.
             let each = per_person / i64::from(stay.dates.length());
             room.nightly.iter_mut().for_each(|price| *price = (*price - each).max(0));
-            quote::of_stay(&room, hotel, &self.zone)?
+            quote::of_stay(&room, hotel, &self.recorder.zone)?
         };
         stay.prices.clone_from(&quote.nightly);
         Ok(quote)

@@ -1,9 +1,7 @@
 //! Completes a stay that was created from a closure, using an imported row. The row is applied like the
 //! portal's first message.
 
-use contracts::channels::{
-    BookingOutcome, ChannelBooking, ChannelPayment, ChannelStay, Decisions, Origin, Side,
-};
+use contracts::channels::{ChannelBooking, ChannelPayment, ChannelStay, Decisions, Origin, Side};
 use contracts::reservations::{
     ApplyChannelBooking, ExternalReservation, ExternalStay, IMPORTED_NAME, PortalStay, RecordOutcome,
     Reservation,
@@ -12,9 +10,8 @@ use domain::{ChannelMessageId, Hotel, Money};
 
 use super::{Revision, base};
 use crate::Turn;
-use crate::booking::external::{Recorder, imported_payment};
+use crate::booking::external::imported_payment;
 use crate::booking::{find, save};
-use crate::frame::zone;
 
 /// The reservation gets no owner, so that any sender may revise it later, as after an import.
 pub(crate) fn complete(
@@ -40,13 +37,7 @@ pub(crate) fn complete(
     // The message repeats the front desk's values. Making them the base avoids a conflict.
     record.stays = vec![desk];
     reservation.origin.portal = Some(Box::new(record));
-    let mut revision = Revision {
-        request: &request,
-        recorder: Recorder::new(turn, hotel),
-        zone: zone::in_turn(turn, &hotel.time_zone),
-        outcome: BookingOutcome::default(),
-        claims: Vec::new(),
-    };
+    let mut revision = Revision::new(turn, &request, hotel);
     let Some(part) = revision.parts(true, Vec::new()).into_iter().flatten().next() else {
         return RecordOutcome::Differs;
     };

@@ -52,11 +52,8 @@ impl Revision<'_> {
             if *desk == *base || *desk == *portal || side == Some(Side::Portal) {
                 desk.clone_from(portal);
             } else if side.is_none() {
-                self.report(Problem::Clash(Clash::Text {
-                    field,
-                    desk: desk.clone(),
-                    portal: portal.clone(),
-                }));
+                let clash = Clash::Text { field, desk: desk.clone(), portal: portal.clone() };
+                self.report(Problem::Clash(clash));
                 continue;
             }
             base.clone_from(portal);
@@ -250,12 +247,8 @@ fn pair<'a>(bases: &mut Vec<&'a PortalStay>, wanted: &[IncomingStay]) -> Vec<Opt
     loop {
         let mut pairs = Vec::new();
         for (index, one) in wanted.iter().enumerate().filter(|(index, _)| Option::is_none(&paired[*index])) {
-            pairs.extend(
-                bases
-                    .iter()
-                    .enumerate()
-                    .filter_map(|(nth, base)| Some((distance(base, &one.stay)?, index, nth))),
-            );
+            let rank = |(nth, base): (usize, &&PortalStay)| Some((distance(base, &one.stay)?, index, nth));
+            pairs.extend(bases.iter().enumerate().filter_map(rank));
         }
         let Some((_, index, nth)) = pairs.into_iter().min() else { return paired };
         paired[index] = Some(bases.remove(nth));

@@ -18,21 +18,20 @@ use contracts::reservations::{
     Source,
 };
 use contracts::{scope, staff_may};
+use domain::Hotel;
 use domain::text::is_blank;
 use group::View;
-use jiff::tz::TimeZone;
 use protocol::Principal;
 
 use self::conversion::{Part, RESERVATIONS_MAX};
-use super::Recorder;
 use super::provisional::Arrived;
 use super::quote::Priced;
+use super::{Recorder, find_by_key};
 use crate::Turn;
-use crate::booking::find;
 use crate::booking::indexes::BY_EXTERNAL_ID;
 use crate::booking::trees::Claim;
 use crate::folio::portal as money;
-use crate::frame::{access, zone};
+use crate::frame::access;
 use crate::records::{HOTELS, RESERVATIONS};
 
 /// Several channel managers can work for one hotel, and each reads only its own bookings.
@@ -60,13 +59,7 @@ fn apply(turn: &mut Turn<'_>, request: &ApplyChannelBooking) {
         Some(managed) => {
             let hotel = conversion::with_tourist_tax(managed.hotel, booking.tourist_tax);
             let decided = status::decided(turn, request, key);
-            let mut revision = Revision {
-                request: &decided,
-                recorder: Recorder::new(turn, &hotel),
-                zone: zone::in_turn(turn, &hotel.time_zone),
-                outcome: BookingOutcome::default(),
-                claims: Vec::new(),
-            };
+            let mut revision = Revision::new(turn, &decided, &hotel);
             let has_waited = tasks::end(turn, key);
             revision.apply(turn, has_waited);
             if !revision.outcome.problems.is_empty() {
@@ -86,18 +79,21 @@ struct Revision<'a> {
     request: &'a ApplyChannelBooking,
     /// The tourist taxes of its hotel are adjusted to the way the portal collects them.
     recorder: Recorder<'a>,
-    zone: TimeZone,
     outcome: BookingOutcome,
     claims: Vec<Claim>,
 }
 
-impl Revision<'_> {
+impl<'a> Revision<'a> {
+    fn new(turn: &Turn<'_>, request: &'a ApplyChannelBooking, hotel: &'a Hotel) -> Self {
+        let recorder = Recorder::new(turn, hotel);
+        Self { request, recorder, outcome: BookingOutcome::default(), claims: Vec::new() }
+    }
+
     fn apply(&mut self, turn: &mut Turn<'_>, has_waited: bool) {
         let ApplyChannelBooking { hotel, origin, booking, .. } = self.request;
         // A plain numeric suffix is ambiguous: `4001/2` can be another booking.
         let id_of = |nth| if nth == 1 { booking.id.clone() } else { format!("{}/part-{nth}", booking.id) };
-        let stored =
-            |id: &str| find(turn, turn.get(&BY_EXTERNAL_ID, &(*hotel, booking_key(&booking.channel, id)))?);
+        let stored = |id: &str| find_by_key(turn, (*hotel, booking_key(&booking.channel, id)));
         let mut known: Vec<_> = (1..=RESERVATIONS_MAX).map(id_of).map(|id| (stored(&id), id)).collect();
         if !self.recognise(turn, &mut known) {
             return;
@@ -133,9 +129,7 @@ impl Revision<'_> {
                 return;
             }
         }
-        let bases = known
-            .iter()
-            .map(|(found, _)| found.as_ref().map(|found| base::of(found).stays).unwrap_or_default());
+        let bases = known.iter().map(|(stored, _)| stored.as_ref().map(base::of).unwrap_or_default().stays);
         let Some(mut parts) = self.parts(first.is_some(), bases.collect()) else { return };
         if first.is_some_and(|found| self.declines(found)) {
             for part in &mut parts {
@@ -167,7 +161,7 @@ impl Revision<'_> {
         }
         let PortalStay { room_type, dates, .. } = wanted.stay;
         Arrived { channel: &booking.channel, name: &booking.guest.name, room_type, dates }
-            .find(self.recorder.hotel, |key| find(turn, turn.get(&BY_EXTERNAL_ID, &key)?))
+            .find(self.recorder.hotel, |key| find_by_key(turn, key))
     }
 
     /// Whether a fee can be that of a room which no message has listed. The connection states fees only for rooms that were given up.
@@ -194,22 +188,16 @@ impl Revision<'_> {
             guest.name.clone_from(&booking.id);
         }
         let name = booking.channel.clone();
+        let is_cancelled = booking.is_cancelled();
         let commission = part.commission.unwrap_or(0);
-        let stated = (if booking.is_cancelled() { 0 } else { part.price() }, part.collected);
+        let stated = (if is_cancelled { 0 } else { part.price() }, part.collected);
+        let stays = part.stays.iter().map(|one| conversion::external(&one.stay, one.guest_name.clone()));
         let external = ExternalReservation {
             source: Source::Channel { name, id, revision: booking.revision, commission },
-            status: if booking.is_cancelled() {
-                ExternalStatus::Cancelled
-            } else {
-                ExternalStatus::Confirmed
-            },
+            status: if is_cancelled { ExternalStatus::Cancelled } else { ExternalStatus::Confirmed },
             guest,
             country: booking.country.clone(),
-            stays: part
-                .stays
-                .iter()
-                .map(|one| conversion::external(&one.stay, one.guest_name.clone()))
-                .collect(),
+            stays: stays.collect(),
             paid: 0,
             details: ExternalDetails {
                 requests: booking.requests.clone(),
@@ -219,7 +207,7 @@ impl Revision<'_> {
         };
         let mut reservation = self.recorder.create(turn, &external, &Priced { quote, charges: Vec::new() });
         let card_from = booking.card.chargeable_from;
-        let stays = reservation.stays.iter().zip(part.stays).filter(|_| !booking.is_cancelled());
+        let stays = reservation.stays.iter().zip(part.stays).filter(|_| !is_cancelled);
         let mut record = PortalRecord {
             owner: self.outcome.owner.clone(),
             texts: base::texts(&reservation).into(),
@@ -228,11 +216,11 @@ impl Revision<'_> {
             money: PortalMoney { commission, card: part.card, card_from, ..PortalMoney::default() },
             tourist_tax: booking.tourist_tax,
             included: part.included,
-            cancellation_fee: part.fee.filter(|fee| booking.is_cancelled() || *fee > 0),
+            cancellation_fee: part.fee.filter(|fee| is_cancelled || *fee > 0),
             ..PortalRecord::default()
         };
         let fee = record.cancellation_fee.unwrap_or(0);
-        if booking.is_cancelled() {
+        if is_cancelled {
             money::keep_fee(self.recorder.posting, &mut reservation, FeeKind::Cancellation, fee);
         } else if self.may_have_unseen_rooms() {
             money::set_fee(self.recorder.posting, &mut reservation, fee);

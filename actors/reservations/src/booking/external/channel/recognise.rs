@@ -85,11 +85,8 @@ fn preview(view: &View<'_>, request: &PreviewChannelBookings) -> BookingPreview 
             preview.known += 1;
             continue;
         }
-        match decide(
-            booking,
-            Profile::of_message(booking).in_view(view, request.hotel),
-            &Decisions::default(),
-        ) {
+        let candidates = Profile::of_message(booking).in_view(view, request.hotel);
+        match decide(booking, candidates, &Decisions::default()) {
             Recognised::Certain(imports) if imports.is_empty() => {
                 preview.new += u32::from(!booking.has_ended());
             }

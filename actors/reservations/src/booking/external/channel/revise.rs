@@ -209,24 +209,24 @@ impl Revision<'_> {
         for number in &touched {
             split::off(reservation, &[*number]);
         }
-        let found = &*reservation;
+        let reservation = &*reservation;
         let is_kept = |stay: &Stay| !is_cancelled && !touched.contains(&stay.number);
         let takes_place = |stay: &Stay| is_kept(stay) && !matches!(stay.state, StayState::NoShow { .. });
-        if plan.quotes.is_empty() && !found.stays.iter().any(takes_place) {
+        if plan.quotes.is_empty() && !reservation.stays.iter().any(takes_place) {
             return Ok(None);
         }
-        let kept = found.parts.iter().filter(|part| found.stays_of(part).any(is_kept));
-        let mut parts: Vec<_> = kept.map(|part| kept_nights::kept(found, part)).collect();
-        let mut next_part = found.next_part_number();
-        let mut last_stay = found.last_stay_number();
+        let kept = reservation.parts.iter().filter(|part| reservation.stays_of(part).any(is_kept));
+        let mut parts: Vec<_> = kept.map(|part| kept_nights::kept(reservation, part)).collect();
+        let (hotel, today) = (self.recorder.hotel, self.recorder.posting.today);
+        let mut next_part = reservation.next_part_number();
+        let mut last_stay = reservation.last_stay_number();
         for (index, mut quote) in plan.quotes.drain(..) {
-            if let Some(stay) = found.stay(plan.base[index].number) {
+            if let Some(stay) = reservation.stay(plan.base[index].number) {
                 quote.part_number = stay.part_number;
                 if !is_cancelled {
                     let quoted = quote.clone();
-                    let today = self.recorder.posting.today;
                     let has_tax = plan.base[index].tourist_tax > 0;
-                    retax::keep_closed_nights(&mut quote, found, stay, self.recorder.hotel, today, has_tax);
+                    retax::keep_closed_nights(&mut quote, reservation, stay, hotel, today, has_tax);
                     retax::record_portal_prices(&mut plan.base[index], &quoted, &quote);
                 }
             } else {
@@ -238,18 +238,17 @@ impl Revision<'_> {
         }
         parts.sort_by_key(|part| part.part_number);
         let mut quote = Quote::of_parts(parts)?;
-        let hotel = self.recorder.hotel;
         if !self.request.booking.is_cancelled() {
-            let mut extras = remaining_extras(found, &quote);
+            let mut extras = remaining_extras(reservation, &quote);
             // The portal's price includes the compulsory charges of a booking that the desk had made as its own.
-            extras.retain(|one| !(one.is_compulsory() && found.is_entered_by_hand()));
+            extras.retain(|one| !(one.is_compulsory() && reservation.is_entered_by_hand()));
             return Ok(Some(quote.with_extras(extras)));
         }
         // Only rooms added by the front desk remain. Extras are adjusted as when the front desk cancels a
         // room.
-        quote.nights_over = kept_nights::count_over(found, quote.stay, self.recorder.posting.today);
-        let mut quote = quote.with_charges_of(found, hotel);
-        quote.change_extras(&found.as_quote(), &hotel.extras, None)?;
+        quote.nights_over = kept_nights::count_over(reservation, quote.stay, today);
+        let mut quote = quote.with_charges_of(reservation, hotel);
+        quote.change_extras(&reservation.as_quote(), &hotel.extras, None)?;
         Ok(Some(quote))
     }
 
@@ -264,7 +263,7 @@ impl Revision<'_> {
         stated_fee: Option<i64>,
     ) {
         let posting = self.recorder.posting;
-        let now = self.recorder.posting.now;
+        let now = posting.now;
         pending::end(turn, reservation, now);
         let before = room_nights::of_reservation(reservation);
         let cancelled: Vec<Stay> =
@@ -290,12 +289,8 @@ impl Revision<'_> {
             }
             let last = reservation.last_stay_number();
             let cancelled_room = cancelled.first().map(|stay| stay.number);
-            let change = StayChange {
-                penalty: fee,
-                cancelled_room,
-                ..terms::preview(reservation.booked_total(), quote)
-            };
-            posting.change(reservation, &change);
+            let change = terms::preview(reservation.booked_total(), quote);
+            posting.change(reservation, &StayChange { penalty: fee, cancelled_room, ..change });
             reservation.stays.iter_mut().for_each(|stay| stay.is_external |= stay.number > last);
             let new: Vec<_> = reservation.stays.iter().filter(|stay| stay.number > last).cloned().collect();
             let mut gained = new.len().saturating_sub(cancelled.len());
@@ -337,7 +332,7 @@ fn keep_own_payment(record: &mut PortalRecord, was_imported: bool) -> bool {
     }
 }
 
-fn is_missed(stay: &Stay) -> bool {
+pub(super) fn is_missed(stay: &Stay) -> bool {
     stay.is_external && matches!(stay.state, StayState::NoShow { .. })
 }
 

@@ -8,17 +8,18 @@ use domain::{HotelId, Money};
 
 use super::Revision;
 use super::conversion::Part;
-use crate::booking::indexes::BY_EXTERNAL_ID;
+use super::revise::is_missed;
+use crate::booking::external::find_by_key;
+use crate::booking::save;
 use crate::booking::stay::arrival::mark_no_show;
 use crate::booking::stay::undo::undo_no_show;
 use crate::booking::trees::Claim;
-use crate::booking::{find, save};
 use crate::folio::Posting;
 use crate::frame::clock;
 use crate::inventory::room_nights;
 use crate::{Turn, folio};
 
-/// The message as it is applied. `key` is that of its reservation in [`BY_EXTERNAL_ID`].
+/// The message as it is applied. `key` is that of its reservation in [`BY_EXTERNAL_ID`](crate::booking::indexes::BY_EXTERNAL_ID).
 pub(super) fn decided(
     turn: &Turn<'_>,
     request: &ApplyChannelBooking,
@@ -28,7 +29,7 @@ pub(super) fn decided(
     // The connection infers a fee from the price that remains, whereas a client states it.
     if request.origin == Origin::Connection
         && let Some(fee) = request.booking.cancellation_fee
-        && let Some(found) = turn.get(&BY_EXTERNAL_ID, &key).and_then(|id| find(turn, id))
+        && let Some(found) = find_by_key(turn, key)
         && exceeds_price(fee, &found)
     {
         request.booking.doubt_fee(request.decisions.acceptance.as_deref_mut());
@@ -37,8 +38,7 @@ pub(super) fn decided(
         request.booking.accept(acceptance);
     }
     if request.booking.status == ChannelStatus::NoShow {
-        let found = turn.get(&BY_EXTERNAL_ID, &key).and_then(|id| find(turn, id));
-        let was_due = found.is_some_and(|found| {
+        let was_due = find_by_key(turn, key).is_some_and(|found| {
             let today = Posting::at(turn, &found, clock::now(turn, found.hotel)).today;
             found.status() != Status::Cancelled && found.dates().check_in() <= today
         });
@@ -112,8 +112,7 @@ impl Revision<'_> {
         let is_editable = reservation.booker.erased_at.is_none()
             && reservation.currency == self.recorder.hotel.currency
             && !folio::is_full(&reservation);
-        let is_missed = |stay: &&Stay| stay.is_external && matches!(stay.state, StayState::NoShow { .. });
-        let missed = reservation.stays.iter().filter(is_missed);
+        let missed = reservation.stays.iter().filter(|stay| is_missed(stay));
         if !(is_taken_back && is_editable && missed.clone().any(|stay| stay.check_out() > posting.today)) {
             return reservation;
         }
@@ -143,7 +142,7 @@ impl Revision<'_> {
             own().filter(|stay| stay.state == StayState::Expected).map(|stay| stay.number).collect();
         if !stays.is_empty() && reservation.status() != Status::Cancelled {
             let now = self.recorder.posting.now;
-            let final_at = self.recorder.hotel.times.end_of_day(&self.zone, now);
+            let final_at = self.recorder.hotel.times.end_of_day(&self.recorder.zone, now);
             record.money.lacks_fee |= mark_no_show(turn, reservation, &stays, (now, final_at), false) > 0;
         }
         true
