@@ -16,7 +16,7 @@ use crate::frame::access;
 use crate::hotel::queries as hotels;
 use crate::inventory::calendar::check_bounds;
 use crate::inventory::room_nights;
-use crate::records::{BLOCKS, BLOCKS_BY_END, RESERVATIONS};
+use crate::records::{BLOCKS, BLOCKS_BY_END, RESERVATIONS, reservation_page};
 
 pub(crate) fn find(view: &View<'_>, hotel: HotelId, id: BlockId) -> Result<Block, Refusal> {
     view.get(&BLOCKS, &id).filter(|block| block.hotel == hotel).ok_or(Refusal::NoSuchBlock)
@@ -63,9 +63,8 @@ fn listed(view: &View<'_>, request: &ListBlocks) -> Vec<Block> {
         (None, true) => (last_end, BlockId(u128::MAX)),
         (after, false) => after.unwrap_or((from, BlockId(0))).max((from, BlockId(u128::MAX))),
     };
-    let prefix = (hotel,);
     let start = (hotel, end, id);
-    view.scan_after(&BLOCKS_BY_END, &prefix, &start, is_reversed)
+    view.scan_after(&BLOCKS_BY_END, &(hotel,), &start, is_reversed)
         .through(&(hotel, if is_reversed { Date(from.0.saturating_add(1)) } else { last_end }))
         .filter(|(_, check_in)| *check_in <= to)
         .filter_map(|((.., id), _)| view.get(&BLOCKS, &id))
@@ -92,21 +91,15 @@ fn list_reservations(
 ) -> Result<ReservationPage, Refusal> {
     let ListBlockReservations { hotel, block, after, limit } = *request;
     get(view, caller, &GetBlock { hotel, block })?;
-    let prefix = (block,);
     let start = (block, after.unwrap_or(ReservationId(0)));
     let limit = limit.clamp(1, BLOCK_PAGE_MAX) as usize;
-    let mut ids = view.scan_after(&BY_BLOCK, &prefix, &start, false).take(limit + 1).map(|((_, id), ())| id);
-    let read =
-        |reservation| Some((Position { rank: 0, reservation }, view.get(&RESERVATIONS, &reservation)?));
-    let items: Vec<_> = ids.by_ref().take(limit).filter_map(read).collect();
-    let scanned_to = ids.next().and(items.last()).map(|(position, _)| *position);
-    Ok(ReservationPage { items, scanned_to })
+    let rows = view.scan_after(&BY_BLOCK, &(block,), &start, false);
+    Ok(reservation_page(view, rows.map(|((_, reservation), ())| Position { rank: 0, reservation }), limit))
 }
 
 /// The pick-ups of a block that take rooms.
 pub(crate) fn live_pick_ups(view: &View<'_>, block: BlockId) -> Vec<Reservation> {
-    let prefix = (block,);
-    let all = view.scan(&BY_BLOCK, &prefix).filter_map(|((_, id), ())| view.get(&RESERVATIONS, &id));
+    let all = view.scan(&BY_BLOCK, &(block,)).filter_map(|((_, id), ())| view.get(&RESERVATIONS, &id));
     all.filter(|found| found.status().takes_rooms()).collect()
 }
 

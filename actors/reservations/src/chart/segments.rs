@@ -79,9 +79,8 @@ pub(crate) fn in_view(view: &View<'_>, room_type: RoomTypeId, from: Date, until:
 
 /// The rows of a room type that end after `from`, and on `last` at the latest.
 pub(crate) fn ending(view: &View<'_>, room_type: RoomTypeId, from: Date, last: Date) -> Vec<Row> {
-    let prefix = (room_type,);
     let after = before_first(room_type, from);
-    view.scan_after(&SEGMENTS, &prefix, &after, false).through(&(room_type, last)).collect()
+    view.scan_after(&SEGMENTS, &(room_type,), &after, false).through(&(room_type, last)).collect()
 }
 
 /// The rows of a room that have a night from `from` to before `until`, in a turn. Stays in a room do not overlap,

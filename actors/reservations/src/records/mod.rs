@@ -8,7 +8,8 @@ pub(crate) mod indexes;
 pub(crate) mod timer;
 
 use contracts::reservations::{
-    Invoice, IssuedInvoice, ManagedHotel, NUMBERED_ROOMS_MAX, Reservation, Room, Settings, Status,
+    Invoice, IssuedInvoice, ManagedHotel, NUMBERED_ROOMS_MAX, Position, Reservation, ReservationPage, Room,
+    Settings, Status,
 };
 use domain::{
     Currency, Date, FeedId, GuestId, Hotel, HotelId, HotelTimes, InvoiceId, RatePlanId, ReservationId,
@@ -279,6 +280,19 @@ pub(crate) fn short_hash(text: &str) -> u64 {
 /// The rank of an instant in a list that is sorted newest first.
 pub(crate) fn rank(at: Timestamp) -> u64 {
     u64::MAX - at.millis().unsigned_abs()
+}
+
+/// The reservations at the first `limit` positions of an index.
+pub(crate) fn reservation_page(
+    view: &View<'_>,
+    positions: impl IntoIterator<Item = Position>,
+    limit: usize,
+) -> ReservationPage {
+    let mut positions = positions.into_iter();
+    let read = |position: Position| Some((position, view.get(&RESERVATIONS, &position.reservation)?));
+    let items: Vec<_> = positions.by_ref().filter_map(read).take(limit).collect();
+    let scanned_to = positions.next().and(items.last()).map(|(position, _)| *position);
+    ReservationPage { items, scanned_to }
 }
 
 /// No room has this id.

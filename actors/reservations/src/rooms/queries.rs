@@ -53,9 +53,8 @@ pub(crate) fn rows<'a>(
 
 pub(crate) fn statuses(view: &View<'_>, hotel: &Hotel) -> Vec<RoomStatus> {
     let today = business_date(view, hotel);
-    let prefix = (hotel.id,);
     let mut rooms: BTreeMap<_, _> =
-        view.scan(&ROOMS, &prefix).map(|((_, id), room)| (id, vacant(room, today))).collect();
+        view.scan(&ROOMS, &(hotel.id,)).map(|((_, id), room)| (id, vacant(room, today))).collect();
     if rooms.is_empty() {
         return Vec::new();
     }

@@ -36,11 +36,8 @@ fn list_stays(view: &View<'_>, caller: &Principal, request: &ListStays) -> Resul
     let is_in_house = status == StayStatus::InHouse;
     // A till may not read dates, so it may not filter by them either.
     let is_for_till = !is_desk && is_in_house && date.is_none();
-    access::require(
-        caller,
-        request.hotel,
-        if is_for_till { scope::FOLIO_WRITE } else { scope::RESERVATIONS_READ },
-    )?;
+    let scope = if is_for_till { scope::FOLIO_WRITE } else { scope::RESERVATIONS_READ };
+    access::require(caller, request.hotel, scope)?;
     let hotel = hotel(view, request.hotel)?.hotel;
     let today = business_date(view, &hotel);
     let day = date.unwrap_or(today);
@@ -156,10 +153,9 @@ pub(crate) fn ids(view: &View<'_>, hotel: &Hotel, date: Date, list: DayList) -> 
         DayList::OverdueDepartures => read(vec![(InHouse, Date(i32::MIN)..=before)], &|_| true),
         DayList::NoShows => {
             let zone = zone::named(&hotel.time_zone);
-            let prefix = (hotel.id,);
             let [from, until] = [date, after].map(|day| hotel.times.day_end.on(day, &zone));
             let first = (hotel.id, from, ReservationId(0), 0);
-            let rows = view.scan_after(&NO_SHOWS, &prefix, &first, false);
+            let rows = view.scan_after(&NO_SHOWS, &(hotel.id,), &first, false);
             rows.until(&(hotel.id, until)).map(|((.., id, stay), ())| (id, stay)).collect()
         }
     }

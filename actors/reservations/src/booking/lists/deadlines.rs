@@ -1,13 +1,13 @@
 //! Open options and unpaid deposits by their deadlines: [`DEADLINES`].
 
-use contracts::reservations::{Deadline, ListDeadlines, Position, Refusal, ReservationPage};
+use contracts::reservations::{Deadline, ListDeadlines, Refusal, ReservationPage};
 use domain::{Date, HotelId, ReservationId};
 use group::View;
 
 use super::pages::{check_in_of, position_by_check_in};
-use crate::booking::visible::reservation;
 use crate::hotel::queries::{business_date, hotel};
 use crate::records::indexes::DEADLINES;
+use crate::records::reservation_page;
 
 #[group::handler]
 fn list(view: &View<'_>, request: &ListDeadlines) -> Result<ReservationPage, Refusal> {
@@ -19,12 +19,7 @@ fn list(view: &View<'_>, request: &ListDeadlines) -> Result<ReservationPage, Ref
     let after = (prefix.0, prefix.1, date, id);
     let rows = view.scan_after(&DEADLINES, &prefix, &after, false);
     let rows = if request.only_overdue { rows.until(&(prefix.0, prefix.1, today)) } else { rows };
-    let mut positions: Vec<Position> =
-        rows.take(limit + 1).map(|((_, _, date, id), ())| position_by_check_in(date, id)).collect();
-    let scanned_to = (positions.len() > limit).then(|| positions[limit - 1]);
-    positions.truncate(limit);
-    let items = positions.into_iter().filter_map(|at| Some((at, reservation(view, at.reservation)?)));
-    Ok(ReservationPage { items: items.collect(), scanned_to })
+    Ok(reservation_page(view, rows.map(|((.., date, id), ())| position_by_check_in(date, id)), limit))
 }
 
 /// The reservations whose deposit was due before the business date `today`.

@@ -11,11 +11,11 @@ use protocol::Principal;
 
 use super::booking_index;
 use super::booking_index::{BY_CHECK_IN, BookingListRow, SHORT_NIGHTS_MAX, Sublist, by_creation};
-use super::pages::changed_after;
+use super::pages::{by_change, filtered_page};
 use crate::booking::indexes::BOOKING_LIST;
-use crate::booking::visible::reservation;
 use crate::frame::{access, zone};
 use crate::hotel::queries::hotel;
+use crate::records::reservation_page;
 
 #[group::handler]
 fn list(
@@ -67,23 +67,14 @@ fn list(
     let limit = request.limit.clamp(1, LISTED_MAX) as usize;
     if let Some(since) = filter.updated_since {
         // The index of changes leads, and a reservation is listed if the scan below would find one of its entries.
-        let is_listed = |found: &Reservation| {
-            booking_index::entries(found).iter().any(|((_, list, rank, _), row)| {
+        let is_listed = |_: Position, reservation: &Reservation| {
+            booking_index::entries(reservation).iter().any(|((_, list, rank, _), row)| {
                 ranges.iter().any(|(one, first)| one == list && (*first..end).contains(rank))
                     && matches(*rank, row)
             })
         };
-        let after = request.after.map(|at| (at.rank.cast_signed(), at.reservation));
-        let items: Vec<_> =
-            changed_after(view, own, filter.status, after.unwrap_or((since.millis(), ReservationId(0))))
-                .filter_map(|(millis, id)| {
-                    Some((Position { rank: millis.cast_unsigned(), reservation: id }, reservation(view, id)?))
-                })
-                .filter(|(_, found)| is_listed(found))
-                .take(limit)
-                .collect();
-        let scanned_to = items.get(limit - 1).map(|(position, _)| *position);
-        return Ok(ReservationPage { items, scanned_to });
+        let positions = by_change(view, own, filter.status, since, request.after);
+        return Ok(filtered_page(view, positions, limit, is_listed));
     }
     let rows = merged(ranges.into_iter().map(|(list, first)| {
         let start = (own, list, first, ReservationId(0));
@@ -92,11 +83,8 @@ fn list(
         let rows = view.scan_after(&BOOKING_LIST, &(own, list), &after, false).until(&(own, list, end));
         rows.map(|((_, _, rank, id), row)| (rank, id, row))
     }));
-    let mut positions = rows
+    let positions = rows
         .filter(|(rank, _, row)| matches(*rank, row))
         .map(|(rank, reservation, _)| Position { rank: rank.cast_unsigned(), reservation });
-    let read = |position: Position| Some((position, reservation(view, position.reservation)?));
-    let items: Vec<_> = positions.by_ref().filter_map(read).take(limit).collect();
-    let scanned_to = positions.next().and(items.last()).map(|(position, _)| *position);
-    Ok(ReservationPage { items, scanned_to })
+    Ok(reservation_page(view, positions, limit))
 }

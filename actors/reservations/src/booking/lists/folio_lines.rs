@@ -16,7 +16,6 @@ fn list(view: &View<'_>, request: &ListFolioLines) -> Result<FolioLinePage, Refu
     let ListFolioLines { hotel, filter, after, .. } = *request;
     // The last folio of the previous page may have more lines.
     let start = after.map(|after| (after.rank, ReservationId(after.reservation.0.saturating_sub(1))));
-    let prefix = (hotel,);
     if let Some(since) = filter.updated_since {
         let rows = changed_after(view, hotel, None, start.unwrap_or((since.millis(), ReservationId(0))));
         return Ok(page(view, rows, request, |_, found, number, line| {
@@ -25,7 +24,7 @@ fn list(view: &View<'_>, request: &ListFolioLines) -> Result<FolioLinePage, Refu
     }
     let first = filter.from.unwrap_or(Date(i32::MIN));
     let start = start.map_or((hotel, first, ReservationId(0)), |(rank, id)| (hotel, Date(rank as i32), id));
-    let rows = view.scan_after(&FOLIO_DATES, &prefix, &start, false);
+    let rows = view.scan_after(&FOLIO_DATES, &(hotel,), &start, false);
     let rows = rows.through(&(hotel, filter.to.unwrap_or(Date(i32::MAX))));
     let rows = rows.map(|((_, date, id), ())| (i64::from(date.0), id));
     Ok(page(view, rows, request, |rank, _, _, line| i64::from(line.date.0) == rank))

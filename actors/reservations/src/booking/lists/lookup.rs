@@ -256,9 +256,8 @@ fn in_room(view: &View<'_>, own: HotelId, text: &str, today: Date) -> Vec<(Reser
         return Vec::new();
     }
     let Some(room) = view.get(&ROOM_NUMBERS, &(own, lower_case(text))) else { return Vec::new() };
-    let of_room = (room,);
     let stays: BTreeSet<_> =
-        view.scan(&OCCUPIED_ROOMS, &of_room).map(|((_, id, stay, _), ())| (id, stay)).collect();
+        view.scan(&OCCUPIED_ROOMS, &(room,)).map(|((_, id, stay, _), ())| (id, stay)).collect();
     // A stay with a room move has a row for each of its rooms.
     let is_there = |(id, stay): &(ReservationId, u16)| {
         reservation(view, *id).and_then(|found| found.stay(*stay)?.room_on(today)) == Some(room)

@@ -13,6 +13,7 @@ use crate::booking::is_active;
 use crate::booking::visible::reservation;
 use crate::frame::access;
 use crate::guests::trees::{GUEST_RESERVATIONS, GUESTS, MERGED_GUESTS};
+use crate::records::reservation_page;
 
 /// How many of a guest's upcoming reservations a search shows.
 const COMING_MAX: usize = 3;
@@ -37,23 +38,16 @@ fn list(
     let guest = get_guest(view, caller, GetGuest { hotel: request.hotel, guest: request.guest })?.id;
     let end = (guest, Date(i32::MAX), ReservationId(u128::MAX));
     let after = request.after.map_or(end, |at| (guest, check_in_of(at), at.reservation));
-    let prefix = (guest,);
     let limit = request.limit.clamp(1, 100) as usize;
-    let mut rows = view.scan_after(&GUEST_RESERVATIONS, &prefix, &after, true).take(limit + 1);
-    let page = rows.by_ref().take(limit);
-    let items: Vec<_> = page
-        .filter_map(|((_, day, id), ())| Some((position_by_check_in(day, id), reservation(view, id)?)))
-        .collect();
-    let scanned_to = rows.next().and(items.last()).map(|(position, _)| *position);
-    Ok(ReservationPage { items, scanned_to })
+    let rows = view.scan_after(&GUEST_RESERVATIONS, &(guest,), &after, true);
+    Ok(reservation_page(view, rows.map(|((_, day, id), ())| position_by_check_in(day, id)), limit))
 }
 
 /// A guest's next few reservations that are in house or expected.
 pub(super) fn current(view: &View<'_>, guest: GuestId, today: Date) -> Vec<Reservation> {
-    let prefix = (guest,);
     let start = (guest, today, ReservationId(0));
     let read = |is_past: bool, count: usize| {
-        let rows = view.scan_after(&GUEST_RESERVATIONS, &prefix, &start, is_past).take(count);
+        let rows = view.scan_after(&GUEST_RESERVATIONS, &(guest,), &start, is_past).take(count);
         rows.filter_map(|((.., id), ())| reservation(view, id)).collect::<Vec<_>>()
     };
     // Guests can stay past their check-out date.

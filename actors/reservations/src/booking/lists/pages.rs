@@ -26,7 +26,10 @@ fn list_reservations(
         ListBy::Hotel(hotel) => {
             access::require(caller, hotel, scope::RESERVATIONS_READ)?;
             Ok(match request.updated_since {
-                Some(since) => by_change(view, hotel, since, request),
+                Some(since) => {
+                    let positions = by_change(view, hotel, request.status, since, request.after);
+                    page(view, positions, request, |_, _| true)
+                }
                 None => by_hotel(view, hotel, request),
             })
         }
@@ -85,17 +88,17 @@ fn by_hotel(view: &View<'_>, hotel: HotelId, request: &ListReservations) -> Rese
 }
 
 /// A reservation that changes between two pages moves to the end, so none is skipped.
-fn by_change(
+pub(super) fn by_change(
     view: &View<'_>,
     hotel: HotelId,
+    status: Option<Status>,
     since: Timestamp,
-    request: &ListReservations,
-) -> ReservationPage {
-    let after = request.after.map(|after| (after.rank.cast_signed(), after.reservation));
-    let rows =
-        changed_after(view, hotel, request.status, after.unwrap_or((since.millis(), ReservationId(0))));
-    let positions = rows.map(|(millis, reservation)| Position { rank: millis.cast_unsigned(), reservation });
-    page(view, positions, request, |_, _| true)
+    after: Option<Position>,
+) -> impl Iterator<Item = Position> {
+    let after =
+        after.map_or((since.millis(), ReservationId(0)), |at| (at.rank.cast_signed(), at.reservation));
+    let rows = changed_after(view, hotel, status, after);
+    rows.map(|(millis, reservation)| Position { rank: millis.cast_unsigned(), reservation })
 }
 
 /// A hotel's reservations with this status or any, by the millisecond of their last change.
@@ -120,9 +123,21 @@ fn page(
     is_listed: impl Fn(Position, &Reservation) -> bool,
 ) -> ReservationPage {
     let limit = request.limit.clamp(1, 100) as usize;
+    filtered_page(view, positions, limit, |at, reservation| {
+        is_listed(at, reservation) && matches_filters(reservation, request)
+    })
+}
+
+/// The first `limit` reservations that are listed. A full page may be the last, because the rest is not read.
+pub(super) fn filtered_page(
+    view: &View<'_>,
+    positions: impl Iterator<Item = Position>,
+    limit: usize,
+    is_listed: impl Fn(Position, &Reservation) -> bool,
+) -> ReservationPage {
     let items: Vec<_> = positions
         .filter_map(|position| Some((position, reservation(view, position.reservation)?)))
-        .filter(|(position, found)| is_listed(*position, found) && matches_filters(found, request))
+        .filter(|(position, reservation)| is_listed(*position, reservation))
         .take(limit)
         .collect();
     let scanned_to = items.get(limit - 1).map(|(position, _)| *position);
@@ -133,10 +148,7 @@ fn matches_filters(reservation: &Reservation, request: &ListReservations) -> boo
     request.status.is_none_or(|status| reservation.status() == status)
         && matches_dates(reservation.dates().check_in(), request)
         && request.updated_since.is_none_or(|since| reservation.updated_at >= since)
-        && request
-            .reference
-            .as_ref()
-            .is_none_or(|reference| reservation.booker.reference.as_ref() == Some(reference))
+        && (request.reference.is_none() || request.reference == reservation.booker.reference)
 }
 
 fn matches_dates(check_in: Date, request: &ListReservations) -> bool {

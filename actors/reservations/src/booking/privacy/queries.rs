@@ -128,8 +128,7 @@ fn find_records(view: &View<'_>, request: &FindGuestRecords) -> Vec<FoundGuest> 
 }
 
 fn with_key(view: &View<'_>, key: u64) -> Vec<GuestRecord> {
-    let prefix = (key,);
-    let rows = view.scan(&GUESTS_BY_PERSON, &prefix);
+    let rows = view.scan(&GUESTS_BY_PERSON, &(key,));
     rows.filter_map(|((_, hotel, id), ())| view.get(&GUESTS, &(hotel, id))).collect()
 }
 
@@ -149,12 +148,11 @@ fn list_past_retention(view: &View<'_>, request: &ListPastRetention) -> PastRete
     let today = period::day(clock::plus_millis(view.now(), ahead));
     let mut rows: Vec<(RetentionPosition, HotelId)> = Vec::new();
     for kind in request.after.map_or(period::STAY, |after| after.0)..=period::GUEST {
-        let prefix = (kind,);
         let first = (kind, Date(i32::MIN), 0);
         let after = request.after.map_or(first, |after| after.max(first));
         let room = PAGE - rows.len();
         let index = if kind == period::GUEST { *GUEST_RETENTION } else { *RETENTION };
-        let all = view.scan_after(&index, &prefix, &after, false);
+        let all = view.scan_after(&index, &(kind,), &after, false);
         rows.extend(all.take_while(|(key, _)| may_be_over(*key, retention, today)).take(room));
     }
     let mut past =

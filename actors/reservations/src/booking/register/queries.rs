@@ -55,9 +55,8 @@ fn list_register(
     // No stay has the number 0.
     let first = (arrivals.from, ReservationId(0), 0);
     let (date, reservation, stay) = after.map_or(first, |after| after.max(first));
-    let prefix = (hotel,);
     let after = (hotel, date, reservation, stay);
-    let rows = view.scan_after(&REGISTER, &prefix, &after, false);
+    let rows = view.scan_after(&REGISTER, &(hotel,), &after, false);
     let rows = rows.through(&(hotel, arrivals.to));
     // Automatic assignment moves stays between rooms, so an entry does not store the room number.
     let door = |entry: &RegisterEntry| {

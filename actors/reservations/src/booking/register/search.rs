@@ -41,7 +41,6 @@ fn find(view: &View<'_>, request: &FindRegistered) -> Result<RegisteredPage, Ref
 /// The people who have each word whose rows were all read. If `maria` has more than 2,000 rows and `ng` has 40, those are the people
 /// with `ng`. If no word is that rare, they are the first people with the first word.
 fn candidates(view: &View<'_>, hotel: HotelId, words: &[[String; 3]]) -> BTreeSet<GuestId> {
-    let prefix = (hotel,);
     let mut partial = None;
     let mut common: Option<BTreeSet<GuestId>> = None;
     for spellings in words.iter().take(WORDS_MAX) {
@@ -49,7 +48,7 @@ fn candidates(view: &View<'_>, hotel: HotelId, words: &[[String; 3]]) -> BTreeSe
         for start in spellings.iter().collect::<BTreeSet<_>>() {
             let first = (hotel, start.clone(), GuestId(0), ReservationId(0), 0);
             let end = (hotel, format!("{start}{}", char::MAX));
-            let rows = view.scan_after(&REGISTERED_NAMES, &prefix, &first, false).until(&end);
+            let rows = view.scan_after(&REGISTERED_NAMES, &(hotel,), &first, false).until(&end);
             ids.extend(rows.take(ROWS_MAX - ids.len()).map(|((_, _, id, ..), ())| id));
         }
         if ids.len() < ROWS_MAX {
@@ -63,8 +62,7 @@ fn candidates(view: &View<'_>, hotel: HotelId, words: &[[String; 3]]) -> BTreeSe
 }
 
 fn latest(view: &View<'_>, hotel: HotelId, id: GuestId) -> Option<FoundPerson> {
-    let prefix = (id,);
-    let ((_, check_in, reservation, stay), _) = view.scan_back(&REGISTERED_STAYS, &prefix).next()?;
+    let ((_, check_in, reservation, stay), _) = view.scan_back(&REGISTERED_STAYS, &(id,)).next()?;
     let people = view.get(&REGISTER, &(hotel, check_in, reservation, stay))?.registration.people;
     let person = people.into_iter().find(|person| person.id(hotel, reservation) == id)?;
     Some(FoundPerson { id, name: person.name(), born_on: person.born_on, reservation, check_in })

@@ -202,8 +202,7 @@ fn erase(turn: &mut Turn<'_>, request: &EraseEnquiry) {
 pub(crate) fn waiting(view: &View<'_>, hotel: HotelId) -> Vec<Enquiry> {
     let now = clock::now_in(view, hotel);
     let bank = view.get(&BANK, &0);
-    let prefix = (hotel,);
-    let rows = view.scan(&ENQUIRIES, &prefix).map(|(_, row)| row);
+    let rows = view.scan(&ENQUIRIES, &(hotel,)).map(|(_, row)| row);
     rows.filter(|row| is_waiting(row, now, bank)).map(|row| row.enquiry).collect()
 }
 

@@ -67,9 +67,8 @@ pub(in crate::booking) fn watch(
 /// The bookings of a hotel's surge, the oldest first.
 pub(crate) fn of_hotel(view: &View<'_>, hotel: HotelId, today: Date) -> Vec<ReservationId> {
     let Some(since) = view.get(&SURGES, &hotel) else { return Vec::new() };
-    let prefix = (hotel,);
     let after = (hotel, today, ReservationId(u128::MAX));
-    let rows = view.scan_after(&UNPAID, &prefix, &after, false).filter(|(_, row)| belongs(row, since));
+    let rows = view.scan_after(&UNPAID, &(hotel,), &after, false).filter(|(_, row)| belongs(row, since));
     let mut found: Vec<_> = rows.map(|((.., id), row)| (row.created_at, id)).collect();
     found.sort_unstable();
     found.into_iter().map(|(_, id)| id).collect()
