@@ -286,9 +286,6 @@ impl Service for Reservations {
     }
 
     fn timer_secs_max(&self, turn: &Turn<'_>, timer: &Timer) -> Option<i64> {
-        if matches!(timer, Timer::Midnight(_)) {
-            return Some(inventory::ari_watch::TIMER_SECS_MAX);
-        }
         service::timers::secs_max(turn, timer)
     }
 

@@ -21,17 +21,17 @@ impl ReservationEffects {
 
 impl Effects<Reservations> for ReservationEffects {
     async fn perform(&self, context: &EffectContext, effect: Effect) -> Outcome<Command> {
-        match effect {
+        let sent = match effect {
             Effect::Mail { reservation, occasion, to } => {
-                outcome(self.mails.send(context, reservation, occasion, to).await)
+                self.mails.send(context, reservation, occasion, to).await
             }
-            Effect::MailInvoice { invoice } => outcome(self.mails.send_invoice(context, invoice).await),
+            Effect::MailInvoice { invoice } => self.mails.send_invoice(context, invoice).await,
             Effect::MailEnquiries { hotel, ordered_at } => {
-                outcome(self.mails.send_enquiries(context, hotel, ordered_at).await)
+                self.mails.send_enquiries(context, hotel, ordered_at).await
             }
-            Effect::MailSurge { hotel, since } => outcome(self.mails.send_surge(context, hotel, since).await),
+            Effect::MailSurge { hotel, since } => self.mails.send_surge(context, hotel, since).await,
             Effect::MailEmergencyList { hotel, ordered_at } => {
-                outcome(self.mails.send_emergency_list(context, hotel, ordered_at).await)
+                self.mails.send_emergency_list(context, hotel, ordered_at).await
             }
             Effect::MailMessage { reservation, index, invoice } => {
                 let status = match self.mails.send_message(context, reservation, index, invoice).await {
@@ -40,8 +40,14 @@ impl Effects<Reservations> for ReservationEffects {
                     // Staff see the failure on the booking and can resend, so no operator is needed.
                     Err(MailError::Permanent(_)) => MessageStatus::Failed,
                 };
-                Outcome::Report(Command::MessageHandled(MessageHandled { reservation, index, status }))
+                let report = MessageHandled { reservation, index, status };
+                return Outcome::Report(Command::MessageHandled(report));
             }
+        };
+        match sent {
+            Ok(()) => Outcome::Done,
+            Err(MailError::Transient(why)) => Outcome::Retry(why),
+            Err(MailError::Permanent(why)) => Outcome::Poison(why),
         }
     }
 
@@ -68,10 +74,8 @@ impl Effects<Reservations> for ReservationEffects {
                 EffectDescription::mail(occasion, address.as_deref()).about(id)
             }
             Effect::MailMessage { reservation: id, index, .. } => {
-                let messages = view
-                    .get(&RESERVATIONS, id)
-                    .map(|found| found.correspondence.messages)
-                    .unwrap_or_default();
+                let reservation = view.get(&RESERVATIONS, id);
+                let messages = reservation.map(|one| one.correspondence.messages).unwrap_or_default();
                 let address = messages.get(usize::from(*index)).and_then(|message| message.to.as_deref());
                 EffectDescription::mail(effect, address).about(id)
             }
@@ -90,13 +94,5 @@ impl Effects<Reservations> for ReservationEffects {
                 description.about(about.map_or_else(|| invoice.to_string(), |id| id.to_string()))
             }
         }
-    }
-}
-
-fn outcome(sent: Result<(), MailError>) -> Outcome<Command> {
-    match sent {
-        Ok(()) => Outcome::Done,
-        Err(MailError::Transient(why)) => Outcome::Retry(why),
-        Err(MailError::Permanent(why)) => Outcome::Poison(why),
     }
 }

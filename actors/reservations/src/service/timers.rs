@@ -25,9 +25,9 @@ pub(crate) fn secs_max(turn: &Turn<'_>, timer: &Timer) -> Option<i64> {
         | Timer::FollowBank(_) => 1,
         Timer::WatchEnquiries(_) => crate::booking::sale::enquiries::WAKE_SECS,
         Timer::MailConfirmation(_) => crate::booking::lost_booking::PAYMENTS_WAIT_SECS,
-        Timer::SendRefund(_) => DAY_SECS_MAX,
+        Timer::Midnight(_) => crate::inventory::ari_watch::TIMER_SECS_MAX,
         Timer::TestClock(_) => DAY_SECS_MAX.max(hold_secs_max(&frame::settings(turn))),
-        Timer::ExpireRegister(_) | Timer::Midnight(_) | Timer::MailEmergencyList(..) => DAY_SECS_MAX,
+        Timer::SendRefund(_) | Timer::ExpireRegister(_) | Timer::MailEmergencyList(..) => DAY_SECS_MAX,
         // These depend on the dates of a stay, not on when the timer was set.
         Timer::CutOffBlock(_)
         | Timer::CloseDay(_)

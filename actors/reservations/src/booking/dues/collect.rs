@@ -327,7 +327,7 @@ fn retry_charge(turn: &mut Turn<'_>, command: &RetryCharge) -> Result<Reservatio
         let amount = Money::new(amount, reservation.currency);
         return Err(Refusal::NotPayable(NotPayable::BeyondBankLimits { amount }));
     }
-    let chargeable = mandate::chargeable(turn, &reservation);
+    let chargeable = reservation.chargeable(&frame::booked_hotel(turn, &reservation));
     if chargeable < command.amount.map_or(min, |_| amount) {
         return Err(Refusal::NotAgreed { chargeable: Money::new(chargeable, reservation.currency) });
     }

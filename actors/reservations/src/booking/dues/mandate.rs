@@ -7,7 +7,6 @@ use domain::{Money, PaymentId};
 use protocol::Principal;
 
 use crate::Turn;
-use crate::records::HOTELS;
 
 /// The guest agrees to the reservation as it is now.
 pub(in crate::booking) fn agree(reservation: &mut Reservation) {
@@ -48,12 +47,7 @@ pub(in crate::booking) fn address_changed(turn: &Turn<'_>, reservation: &mut Res
     }
 }
 
-/// [`Reservation::chargeable`].
-pub(super) fn chargeable(turn: &Turn<'_>, reservation: &Reservation) -> i64 {
-    turn.get(&HOTELS, &reservation.hotel).map_or(0, |row| reservation.chargeable(&row.hotel))
-}
-
-/// The card is charged an amount of at most [`chargeable`].
+/// The card is charged an amount of at most [`Reservation::chargeable`].
 pub(in crate::booking) fn ordered(
     turn: &mut Turn<'_>,
     reservation: &mut Reservation,

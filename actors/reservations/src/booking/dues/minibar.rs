@@ -2,7 +2,7 @@
 
 use contracts::reservations::{
     FolioItem, FolioLine, GetMinibar, InvalidField, MINIBAR_QUANTITY_MAX, MinibarLine, MinibarStay,
-    PostMinibar, Refusal, Reservation, StayStatus, UndoMinibar,
+    PostMinibar, Refusal, Reservation, Signature, StayStatus, UndoMinibar,
 };
 use contracts::scope;
 use domain::{Date, Hotel, HotelId, RoomId};
@@ -13,6 +13,7 @@ use super::collect::require_idle;
 use super::postings::{once, open, sign};
 use crate::chart::segments;
 use crate::chart::segments::Row;
+use crate::folio::Posting;
 use crate::hotel::queries::{business_date, hotel};
 use crate::records::{RESERVATIONS, ROOMS};
 use crate::rooms::assignment::stays_in;
@@ -35,8 +36,8 @@ fn get(view: &View<'_>, caller: &Principal, request: &GetMinibar) -> Result<Vec<
 
 #[group::handler]
 fn post(turn: &mut Turn<'_>, request: &PostMinibar) -> Result<(), Refusal> {
-    let (hotel, mut reservation, stay) = find(turn, request.hotel, request.room, request.first_night)?;
-    let posting = open(turn, &reservation, crate::frame::clock::now(turn, reservation.hotel))?;
+    let (hotel, mut reservation, stay, posting) =
+        open_stay(turn, request.hotel, request.room, request.first_night)?;
     let since = reservation.folio.lines.len();
     for &(id, quantity) in &request.articles {
         let listed =
@@ -59,8 +60,8 @@ fn post(turn: &mut Turn<'_>, request: &PostMinibar) -> Result<(), Refusal> {
 
 #[group::handler]
 fn undo(turn: &mut Turn<'_>, request: &UndoMinibar) -> Result<(), Refusal> {
-    let (hotel, mut reservation, stay) = find(turn, request.hotel, request.room, request.first_night)?;
-    let posting = open(turn, &reservation, crate::frame::clock::now(turn, reservation.hotel))?;
+    let (hotel, mut reservation, stay, posting) =
+        open_stay(turn, request.hotel, request.room, request.first_night)?;
     let lines = lines_on(posting.today, &hotel, &reservation, stay, turn.caller());
     if !lines.iter().any(|line| line.number == request.line && line.can_undo) {
         return Err(Refusal::NotReversible);
@@ -73,20 +74,21 @@ fn undo(turn: &mut Turn<'_>, request: &UndoMinibar) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// The hotel, and the reservation and number of the stay that has had a room since `first_night`.
-fn find(
+/// Opens the folio of the stay that has had a room since `first_night`. Returns its hotel, its reservation and its number.
+fn open_stay(
     turn: &Turn<'_>,
     hotel: HotelId,
     room: RoomId,
     first_night: Date,
-) -> Result<(Hotel, Reservation, u16), Refusal> {
+) -> Result<(Hotel, Reservation, u16, Posting), Refusal> {
     let room = rooms::find(turn, hotel, room, scope::ROOMS_WRITE)?;
-    let today = rooms::signature(turn, hotel)?.date;
+    let Signature { at: now, date: today, .. } = rooms::signature(turn, hotel)?;
     let rows = stays_in(turn, &room, today.plus_days(-PAST_DAYS), today.plus_days(1));
     let found = rows.into_iter().find(|row| row.1.from == first_night && is_chargeable(row, today));
     let ((.., id, stay), _) = found.ok_or(Refusal::NoSuchStay)?;
-    let hotel = frame::hotel(turn, hotel)?;
-    Ok((hotel, turn.get(&RESERVATIONS, &id).ok_or(Refusal::NoSuchStay)?, stay))
+    let reservation = turn.get(&RESERVATIONS, &id).ok_or(Refusal::NoSuchStay)?;
+    let posting = open(turn, &reservation, now)?;
+    Ok((frame::hotel(turn, hotel)?, reservation, stay, posting))
 }
 
 fn is_in_room(&((_, until, ..), segment): &Row, today: Date) -> bool {

@@ -23,12 +23,8 @@ pub(super) fn cheapest(
     equal: Option<i64>,
 ) -> Option<Offer> {
     let offer = |index: usize, party: &RoomParty| {
-        let offers = sale.offers_of(
-            &sale.stock[index],
-            party.adults + party.children.len() as u32,
-            &party.children,
-            1,
-        );
+        let guests = party.adults + party.children.len() as u32;
+        let offers = sale.offers_of(&sale.stock[index], guests, &party.children, 1);
         offers.into_iter().min_by_key(|offer| offer.quote.total)
     };
     let room_types: Vec<_> = sale
@@ -73,8 +69,7 @@ pub(super) fn for_change(
     request: &GetOffers,
     reservation: &Reservation,
 ) -> Result<Vec<Offer>, Refusal> {
-    let stay =
-        request.changed_room.and_then(|number| reservation.stays.iter().find(|stay| stay.number == number));
+    let stay = request.changed_room.and_then(|number| reservation.stay(number));
     let mut offers = match stay.and_then(|stay| reservation.part(stay.part_number)) {
         Some(booked_part) => for_one_room(shop, request, reservation, booked_part)?,
         None => for_all_rooms(shop, request, reservation)?.into_iter().collect(),
@@ -147,11 +142,8 @@ fn for_all_rooms(
                 quote: kept,
             }));
         }
-        offer_of(
-            shop,
-            &RoomChoice { stay, ..RoomChoice::from(&kept) },
-            Some(&Own::new(shop, reservation, booked_part)),
-        )
+        let own = Own::new(shop, reservation, booked_part);
+        offer_of(shop, &RoomChoice { stay, ..RoomChoice::from(&kept) }, Some(&own))
     };
     let offers = reservation.parts.iter().map(offer).collect::<Result<Option<Vec<_>>, _>>()?;
     offers.map_or(Ok(None), |offers| together(shop, offers, Quote::of_parts))

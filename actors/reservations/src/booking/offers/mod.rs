@@ -41,22 +41,17 @@ pub(crate) fn get_offers(
     let time_zone = zone::named(&hotel.time_zone);
     let horizon_days = view.get(&SETTINGS, &0).unwrap_or_default().horizon_days;
     let is_staff = access::is_desk(caller, hotel.id);
+    let is_new_by_staff = is_staff && found.is_none();
     let window = BookingWindow::new(&time_zone, hotel.times, now, horizon_days, is_staff)
-        .with_late_entries(is_staff && found.is_none());
+        .with_late_entries(is_new_by_staff);
     let today = hotel.times.business_date(&time_zone, now);
     let pick_up = block::PickUp::of_request(view, caller, hotel, request, found.as_ref())?;
     let typed = request.promo_code.as_deref().unwrap_or_default().trim().to_uppercase();
     let company = company::CompanyTerms::of(view, caller, request, &typed, found.as_ref())?;
     let is_promotion = company.code.is_none() && !pick_up.as_ref().is_some_and(|block| block.is_by_code);
     let promo_code = request.promo_code.as_deref().filter(|_| is_promotion);
-    super::sale::promotions::require_valid(
-        view,
-        hotel,
-        if is_promotion { &typed } else { "" },
-        found.as_ref(),
-        window.today,
-    )?;
-    let is_new_by_staff = is_staff && found.is_none();
+    let code = if is_promotion { &typed } else { "" };
+    super::sale::promotions::require_valid(view, hotel, code, found.as_ref(), window.today)?;
     let shop = Shop {
         view,
         caller,

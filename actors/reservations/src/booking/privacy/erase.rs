@@ -82,12 +82,8 @@ pub(super) fn obstacle_of_rooms(
     today: Date,
 ) -> Option<ErasureObstacle> {
     let is_owed = |payer: Payer| {
-        reservation.folio.sum_of(payer, |_| true) < 0
-            || reservation
-                .billing
-                .payments
-                .iter()
-                .any(|payment| payment.payer == payer && payment.refunds.failed > 0)
+        let mut own = reservation.billing.payments.iter().filter(|payment| payment.payer == payer);
+        reservation.folio.sum_of(payer, |_| true) < 0 || own.any(|payment| payment.refunds.failed > 0)
     };
     let refund = rooms.iter().copied().map(Payer::Guest).any(is_owed).then_some(ErasureObstacle::RefundOwed);
     open_stay(reservation, rooms, today).or(refund)
@@ -209,6 +205,7 @@ fn erase_rooms(turn: &mut Turn<'_>, reservation: &mut Reservation, guest: GuestI
     let id = reservation.id;
     let hotel = reservation.hotel;
     let rooms = rooms_of(reservation, guest);
+    let is_theirs = |payer: Payer| payer.stay().is_some_and(|stay| rooms.contains(&stay));
     register::entries::erase(turn, reservation, Some(rooms.as_slice()));
     let stays = reservation.stays.iter_mut().chain(&mut reservation.cancelled_stays);
     for stay in stays.filter(|stay| rooms.contains(&stay.number)) {
@@ -222,12 +219,12 @@ fn erase_rooms(turn: &mut Turn<'_>, reservation: &mut Reservation, guest: GuestI
     for message in &mut reservation.correspondence.messages {
         let is_to_guest =
             email.as_ref().zip(message.to.as_ref()).is_some_and(|(email, to)| email.eq_ignore_ascii_case(to));
-        if is_to_guest || message.payer.stay().is_some_and(|stay| rooms.contains(&stay)) {
+        if is_to_guest || is_theirs(message.payer) {
             message.erase();
         }
     }
     // A charge that was moved to this guest also has lines under its earlier payers.
-    let is_paid = |line: &&FolioLine| line.payer.stay().is_some_and(|stay| rooms.contains(&stay));
+    let is_paid = |line: &&FolioLine| is_theirs(line.payer);
     let paid: Vec<_> =
         reservation.folio.lines.iter().filter(is_paid).map(|line| (line.item.clone(), line.stay)).collect();
     for line in &mut reservation.folio.lines {
@@ -235,9 +232,7 @@ fn erase_rooms(turn: &mut Turn<'_>, reservation: &mut Reservation, guest: GuestI
             line.erase();
         }
     }
-    anonymise_simplified(turn, reservation, |line| {
-        line.is_for(&rooms) || line.payer.stay().is_some_and(|stay| rooms.contains(&stay))
-    });
+    anonymise_simplified(turn, reservation, |line| line.is_for(&rooms) || is_theirs(line.payer));
     let keeps_documents = reservation.has_buyer_on_receipts();
     let urgency = Urgency::Request;
     for stay in rooms {

@@ -185,11 +185,10 @@ pub(super) fn close(turn: &mut Turn<'_>, hotel: HotelId, id: EnquiryId) -> Resul
 }
 
 #[group::handler]
-fn dismiss(turn: &mut Turn<'_>, request: &DismissEnquiries) -> Result<(), Refusal> {
+fn dismiss(turn: &mut Turn<'_>, request: &DismissEnquiries) {
     for id in request.enquiries.iter().take(ENQUIRIES_MAX) {
         turn.remove(&ENQUIRIES, &(request.hotel, *id));
     }
-    Ok(())
 }
 
 #[group::handler]
