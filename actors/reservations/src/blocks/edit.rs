@@ -127,8 +127,8 @@ fn does_not_fit(hotel: &Hotel, (room_type, night): (RoomTypeId, Date)) -> Refusa
 }
 
 fn name_of(hotel: &Hotel, id: RoomTypeId) -> String {
-    let found = hotel.room_types.iter().find(|room_type| room_type.id == id);
-    found.map_or_else(|| id.to_string(), |room_type| room_type.name.clone())
+    let room_type = hotel.room_types.iter().find(|room_type| room_type.id == id);
+    room_type.map_or_else(|| id.to_string(), |room_type| room_type.name.clone())
 }
 
 #[group::handler]
@@ -222,7 +222,7 @@ fn complete_organiser(
     };
     let company = match turn.get(&COMPANIES, &(hotel, id)) {
         Some(company) if old.is_some_and(|old| old.company == Some(id)) => company,
-        found => companies::bookable(found)?,
+        stored => companies::bookable(stored)?,
     };
     details.company_pays = details.company_pays.or(Some(company.details.pays));
     Ok(())

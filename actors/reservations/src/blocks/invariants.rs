@@ -12,7 +12,7 @@ pub(crate) fn all(view: &View<'_>) -> Vec<String> {
     let mut violations = Vec::new();
     for (id, block) in view.all(&BLOCKS) {
         let pick_ups = live_pick_ups(view, id);
-        let each = pick_ups.iter().map(|found| room_nights::of_reservation(found).picked_up);
+        let each = pick_ups.iter().map(|pick_up| room_nights::of_reservation(pick_up).picked_up);
         let rooms = each.fold(RoomNights::new(), |all, rooms| room_nights::sum(all, &rooms));
         if rooms != block.picked_up {
             violations.push(format!("the pick-up of {id} is not the rooms of its reservations"));

@@ -100,7 +100,7 @@ fn list_reservations(
 /// The pick-ups of a block that take rooms.
 pub(crate) fn live_pick_ups(view: &View<'_>, block: BlockId) -> Vec<Reservation> {
     let all = view.scan(&BY_BLOCK, &(block,)).filter_map(|((_, id), ())| view.get(&RESERVATIONS, &id));
-    all.filter(|found| found.status().takes_rooms()).collect()
+    all.filter(|pick_up| pick_up.status().takes_rooms()).collect()
 }
 
 #[group::handler]

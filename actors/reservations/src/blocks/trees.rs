@@ -24,9 +24,9 @@ group::trees!(
     pub(crate) const BY_BLOCK: Index<(BlockId, ReservationId)> = Index::new(
         158,
         "reservations by block",
-        &RESERVATIONS.keys(|id, found| {
-            let block = found.origin.block?;
-            (found.was_confirmed() || found.status().takes_rooms()).then_some((block, *id))
+        &RESERVATIONS.keys(|id, reservation| {
+            let block = reservation.origin.block?;
+            (reservation.was_confirmed() || reservation.status().takes_rooms()).then_some((block, *id))
         }),
     )
     .finished();
@@ -35,7 +35,7 @@ group::trees!(
     pub(crate) const BY_BLOCK_GUEST: Index<(BlockId, u64, ReservationId)> = Index::new(
         225,
         "pick-ups by guest",
-        &RESERVATIONS.keys(|_, found| crate::blocks::guest_limit::keys(found)),
+        &RESERVATIONS.keys(|_, reservation| crate::blocks::guest_limit::keys(reservation)),
     )
     .finished();
 
@@ -43,6 +43,6 @@ group::trees!(
     pub(crate) const BILLED_BY_BLOCK: Counter<(BlockId, CompanyId)> = Index::counter(
         226,
         "charges of organisers",
-        &RESERVATIONS.entries(|_, found| crate::blocks::prices::billed(found)),
+        &RESERVATIONS.entries(|_, reservation| crate::blocks::prices::billed(reservation)),
     );
 );

@@ -42,7 +42,7 @@ pub(super) fn is_given_away(turn: &Turn<'_>, reservation: &Reservation, price: i
 
 /// The quote with `price` as the total for its rooms, split between its parts in proportion to their current
 /// totals. Extras and compulsory charges are added on top.
-pub(super) fn of_booking(mut quote: Quote, price: i64, hotel: &Hotel) -> Result<Quote, InvalidField> {
+pub(super) fn with_room_total(mut quote: Quote, price: i64, hotel: &Hotel) -> Result<Quote, InvalidField> {
     let extras = quote.extras.clone();
     quote = quote.with_extras(Vec::new());
     let weights: Vec<_> = quote.parts().iter().map(|part| part.total.max(0)).collect();
@@ -58,7 +58,7 @@ pub(super) fn of_booking(mut quote: Quote, price: i64, hotel: &Hotel) -> Result<
 
 /// Sets the quote's night to a price of 0, and returns the day-use charge, which includes the compulsory
 /// charges. There is no overnight stay, so no tourist tax is due.
-pub(super) fn of_day_use(
+pub(super) fn day_use_charge(
     quote: &mut Quote,
     price: i64,
     hotel: &Hotel,
@@ -69,8 +69,8 @@ pub(super) fn of_day_use(
     for part in quote.parts_mut() {
         (part.taxes, part.taxes_at_hotel) = (Vec::new(), Vec::new());
     }
-    let taxes = of_booking(quote.clone(), price, &hotel)?.taxes;
-    *quote = of_booking(quote.clone(), 0, &hotel)?;
+    let taxes = with_room_total(quote.clone(), price, &hotel)?.taxes;
+    *quote = with_room_total(quote.clone(), 0, &hotel)?;
     let item = FolioItem::Incidental { name: crate::folio::DAY_USE.to_owned(), quantity: 1, extra: None };
     Ok(ExternalCharge { date: quote.stay.check_in(), item, amount: price, taxes })
 }
@@ -102,7 +102,7 @@ pub(super) fn set_total(
     let weights = if weights.is_empty() { equal.as_slice() } else { weights };
     let nights: Vec<_> = quote.stay.nights().collect();
     let PriceBreakdown { nightly, taxes, .. } =
-        of_total(quote, (nights.as_slice(), weights), rest, hotel).ok_or(InvalidField::Total)?;
+        prices_for_total(quote, (nights.as_slice(), weights), rest, hotel).ok_or(InvalidField::Total)?;
     quote.nightly = nightly.into_iter().map(|(_, price)| price).collect();
     quote.taxes.splice(0..0, taxes);
     (quote.total, quote.savings, quote.promo_code) = (total, 0, None);
@@ -112,7 +112,7 @@ pub(super) fn set_total(
 
 /// The prices of some nights of a quote, in proportion to their weights, that add up to `total` with the percentage taxes. `None` if
 /// there are no such prices.
-pub(super) fn of_total(
+pub(super) fn prices_for_total(
     quote: &Quote,
     (nights, weights): (&[Date], &[i64]),
     total: i64,

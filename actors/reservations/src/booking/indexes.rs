@@ -26,15 +26,17 @@ group::trees!(
     pub(crate) const BY_OWNER: Index<(u64, u8, u64, ReservationId), Date> = Index::new(
         36,
         "reservations by owner",
-        &RESERVATIONS.entries(|id, found| {
-            let owner = short_hash(&found.booker.owner.subject());
-            let check_in = found.dates().check_in();
-            let created_at = found.created_at();
+        &RESERVATIONS.entries(|id, reservation| {
+            let owner = short_hash(&reservation.booker.owner.subject());
+            let check_in = reservation.dates().check_in();
+            let created_at = reservation.created_at();
             // Only the API lists by change, and neither a browser's session nor a hotel has a token for it.
-            let has_token = matches!(found.booker.owner, Owner::Account(_) | Owner::Client(_));
-            let has_changed = has_token && found.updated_at != created_at;
-            let changed = has_changed.then(|| ((owner, CHANGED, rank(found.updated_at), *id), check_in));
-            [((owner, found.status() as u8, rank(created_at), *id), check_in)].into_iter().chain(changed)
+            let has_token = matches!(reservation.booker.owner, Owner::Account(_) | Owner::Client(_));
+            let has_changed = has_token && reservation.updated_at != created_at;
+            let changed =
+                has_changed.then(|| ((owner, CHANGED, rank(reservation.updated_at), *id), check_in));
+            let by_status = ((owner, reservation.status() as u8, rank(created_at), *id), check_in);
+            [by_status].into_iter().chain(changed)
         }),
     )
     .finished();
@@ -43,14 +45,11 @@ group::trees!(
     pub(crate) const BY_REFERENCE: Index<(u64, u64, u64, ReservationId)> = Index::new(
         37,
         "reservations by reference",
-        &RESERVATIONS.keys(|id, found| {
-            let reference = found.booker.reference.as_ref().filter(|_| found.booker.erased_at.is_none())?;
-            Some((
-                short_hash(&found.booker.owner.subject()),
-                short_hash(reference),
-                rank(found.created_at()),
-                *id,
-            ))
+        &RESERVATIONS.keys(|id, reservation| {
+            let booker = &reservation.booker;
+            let reference = booker.reference.as_ref().filter(|_| booker.erased_at.is_none())?;
+            let owner = short_hash(&booker.owner.subject());
+            Some((owner, short_hash(reference), rank(reservation.created_at()), *id))
         }),
     )
     .finished();
@@ -59,8 +58,8 @@ group::trees!(
     pub(crate) const BY_NUMBER: Index<(u64, ReservationId)> = Index::new(
         47,
         "reservations by booking number",
-        &RESERVATIONS.keys(|id, found| {
-            (found.was_confirmed() || found.terms.option_until.is_some())
+        &RESERVATIONS.keys(|id, reservation| {
+            (reservation.was_confirmed() || reservation.terms.option_until.is_some())
                 .then(|| (BookingNumber::from(*id).0, *id))
         }),
     )
@@ -70,11 +69,11 @@ group::trees!(
     pub(crate) const BY_EXTERNAL_ID: Index<(HotelId, u128), ReservationId> = Index::new(
         57,
         "reservations by external id",
-        &RESERVATIONS.entries(|id, found| {
-            let former = found.origin.portal.iter().flat_map(|record| &record.former_sources);
+        &RESERVATIONS.entries(|id, reservation| {
+            let former = reservation.origin.portal.iter().flat_map(|record| &record.former_sources);
             let sources =
-                former.chain([&found.origin.source]).filter(|source| source.external_id().is_some());
-            sources.map(|source| (external::key(found.hotel, source), *id)).collect::<Vec<_>>()
+                former.chain([&reservation.origin.source]).filter(|source| source.external_id().is_some());
+            sources.map(|source| (external::key(reservation.hotel, source), *id)).collect::<Vec<_>>()
         }),
     )
     .finished();
@@ -83,27 +82,31 @@ group::trees!(
     pub(crate) const BY_LIKENESS: Index<(HotelId, u64, ReservationId)> = Index::new(
         213,
         "reservations by likeness",
-        &RESERVATIONS.keys(|id, found| {
-            let keys = Profile::of_reservation(found).map(|profile| profile.keys()).unwrap_or_default();
-            keys.into_iter().map(|key| (found.hotel, key, *id)).collect::<Vec<_>>()
+        &RESERVATIONS.keys(|id, reservation| {
+            let keys = Profile::of_reservation(reservation).map(|profile| profile.keys()).unwrap_or_default();
+            keys.into_iter().map(|key| (reservation.hotel, key, *id)).collect::<Vec<_>>()
         }),
     )
     .finished();
 
     /// A hotel's reservations that have been confirmed, in several [lists](booking_index): all of them, and those that
     /// match each filter. The value has the fields for a combination of filters.
-    pub(crate) const BOOKING_LIST: Index<booking_index::Key, booking_index::BookingListRow> =
-        Index::new(129, "list of bookings", &RESERVATIONS.entries(|_, found| booking_index::entries(found)))
-            .finished();
+    pub(crate) const BOOKING_LIST: Index<booking_index::Key, booking_index::BookingListRow> = Index::new(
+        129,
+        "list of bookings",
+        &RESERVATIONS.entries(|_, reservation| booking_index::entries(reservation)),
+    )
+    .finished();
 
     /// A hotel's no-shows, by the time at which staff recorded them. An imported no-show has no such time.
     pub(crate) const NO_SHOWS: Index<(HotelId, Timestamp, ReservationId, u16)> = Index::new(
         84,
         "no-shows",
-        &RESERVATIONS.keys(|id, found| {
-            let absent = found.stays.iter().filter(|stay| stay.state.status() == StayStatus::NoShow);
+        &RESERVATIONS.keys(|id, reservation| {
+            let absent = reservation.stays.iter().filter(|stay| stay.state.status() == StayStatus::NoShow);
             let key = |stay: &Stay| {
-                Some((found.hotel, found.time_for(stay.number, TimelineEvent::NoShow)?, *id, stay.number))
+                let at = reservation.time_for(stay.number, TimelineEvent::NoShow)?;
+                Some((reservation.hotel, at, *id, stay.number))
             };
             absent.filter_map(key).collect::<Vec<_>>()
         }),
@@ -114,17 +117,18 @@ group::trees!(
     pub(crate) const UNPAID: Index<(HotelId, Date, ReservationId), UnpaidRow> = Index::new(
         51,
         "unpaid reservations",
-        &RESERVATIONS
-            .entries(|_, found| (found.status() == Status::Confirmed).then(|| unpaid::row(found, 0))?),
+        &RESERVATIONS.entries(|_, reservation| {
+            (reservation.status() == Status::Confirmed).then(|| unpaid::row(reservation, 0))?
+        }),
     );
 
     /// The number of reservations that use a promotion code, by the code.
     pub(crate) const PROMOTION_USES: Counter<(HotelId, String)> = Index::counter(
         85,
         "uses of promotion codes",
-        &RESERVATIONS.entries(|_, found| {
-            let codes = promotions::used_by(found).into_iter();
-            codes.map(|code| ((found.hotel, code.to_owned()), 1)).collect::<Vec<_>>()
+        &RESERVATIONS.entries(|_, reservation| {
+            let codes = promotions::used_by(reservation).into_iter();
+            codes.map(|code| ((reservation.hotel, code.to_owned()), 1)).collect::<Vec<_>>()
         }),
     );
 
@@ -133,7 +137,7 @@ group::trees!(
     pub(crate) const PAID: Index<(Timestamp, ReservationId)> = Index::new(
         42,
         "paid reservations by change",
-        &RESERVATIONS.keys(|id, found| found.was_paid().then_some((found.updated_at, *id))),
+        &RESERVATIONS.keys(|id, reservation| reservation.was_paid().then_some((reservation.updated_at, *id))),
     )
     .finished();
 
@@ -141,8 +145,9 @@ group::trees!(
     pub(crate) const FOLIO_DATES: Index<(HotelId, Date, ReservationId)> = Index::new(
         103,
         "folios by date",
-        &RESERVATIONS.keys(|id, found| {
-            found.folio.lines.iter().map(|line| (found.hotel, line.date, *id)).collect::<BTreeSet<_>>()
+        &RESERVATIONS.keys(|id, reservation| {
+            let dates = reservation.folio.lines.iter().map(|line| line.date);
+            dates.map(|date| (reservation.hotel, date, *id)).collect::<BTreeSet<_>>()
         }),
     )
     .finished();
@@ -151,8 +156,9 @@ group::trees!(
     pub(crate) const PAYMENT_REQUESTED: Index<(HotelId, ReservationId)> = Index::new(
         52,
         "reservations with a payment request",
-        &RESERVATIONS.keys(|id, found| {
-            (!found.origin.is_discarded && found.payment_request().is_some()).then_some((found.hotel, *id))
+        &RESERVATIONS.keys(|id, reservation| {
+            (!reservation.origin.is_discarded && reservation.payment_request().is_some())
+                .then_some((reservation.hotel, *id))
         }),
     );
 
@@ -161,10 +167,10 @@ group::trees!(
     pub(crate) const BY_PERSON: Index<(u64, ReservationId)> = Index::new(
         170,
         "reservations by person",
-        &RESERVATIONS.keys(|id, found| {
-            let emails = found.booker.former_emails.iter().chain([&found.booker.guest.email]);
+        &RESERVATIONS.keys(|id, reservation| {
+            let emails = reservation.booker.former_emails.iter().chain([&reservation.booker.guest.email]);
             let addresses = emails.flatten().map(|email| AddressHash::of(email).key());
-            let picked = found.booker.guest_id.filter(|_| !found.was_confirmed()).map(guest_key);
+            let picked = reservation.booker.guest_id.filter(|_| !reservation.was_confirmed()).map(guest_key);
             addresses.chain(picked).map(|key| (key, *id)).collect::<Vec<_>>()
         }),
     )
@@ -174,8 +180,8 @@ group::trees!(
     pub(crate) const RETENTION: Index<RetentionPosition, HotelId> = Index::new(
         172,
         "personal data by retention",
-        &RESERVATIONS.entries(|id, found| {
-            retention(found).map(|(period, since)| ((period, since, id.0), found.hotel))
+        &RESERVATIONS.entries(|id, reservation| {
+            retention(reservation).map(|(period, since)| ((period, since, id.0), reservation.hotel))
         }),
     )
     .finished();

@@ -104,10 +104,10 @@ fn set(turn: &mut Turn<'_>, hotel: HotelId, id: ReservationId, booked: Vec<Booke
     let before = taken(turn, hotel, id).unwrap_or_default();
     let wanted = coming_nights(turn, hotel, &booked);
     let after = match find(turn, id) {
-        Some(found) if found.status() == Status::Cancelled => RoomNights::new(),
+        Some(reservation) if reservation.status() == Status::Cancelled => RoomNights::new(),
         // Only a confirmation or a change was lost.
-        Some(found) if found.status() != Status::Expired => {
-            room_nights::without(wanted, &coming_nights(turn, hotel, &receipt::booked_rooms(&found)))
+        Some(reservation) if reservation.status() != Status::Expired => {
+            room_nights::without(wanted, &coming_nights(turn, hotel, &receipt::booked_rooms(&reservation)))
         }
         Some(_) | None => wanted,
     };

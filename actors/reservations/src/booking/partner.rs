@@ -68,7 +68,7 @@ pub(super) fn keep_withheld(caller: &Principal, reservation: &Reservation, sent:
 
 pub(crate) fn limit_reply(caller: &Principal, reply: &mut Reply) {
     match reply {
-        Reply::Reservation(found) => limit(caller, found),
+        Reply::Reservation(reservation) => limit(caller, reservation),
         Reply::Changed(changed) => limit(caller, &mut changed.reservation),
         // The other replies with a guest's details are for staff.
         _ => {}
@@ -77,11 +77,11 @@ pub(crate) fn limit_reply(caller: &Principal, reply: &mut Reply) {
 
 pub(crate) fn limit_answer(view: &View<'_>, caller: &Principal, answer: &mut Answer) -> Result<(), Refusal> {
     match answer {
-        Answer::Reservation(found) => limit(caller, found),
-        Answer::Reservations(page) => page.items.iter_mut().for_each(|(_, found)| limit(caller, found)),
-        Answer::NamedReservations(all) => all.iter_mut().for_each(|found| limit(caller, found)),
+        Answer::Reservation(reservation) => limit(caller, reservation),
+        Answer::Reservations(page) => page.items.iter_mut().for_each(|(_, listed)| limit(caller, listed)),
+        Answer::NamedReservations(all) => all.iter_mut().for_each(|named| limit(caller, named)),
         Answer::Invoices(all) => all.retain(|invoice| may_read(view, caller, invoice)),
-        Answer::Invoice(found) if !may_read(view, caller, &found.status) => {
+        Answer::Invoice(document) if !may_read(view, caller, &document.status) => {
             return Err(Refusal::NoSuchInvoice);
         }
         // It has the guest's secret link, which opens all that is withheld.

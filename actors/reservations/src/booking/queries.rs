@@ -12,7 +12,7 @@ use group::View;
 use protocol::Principal;
 
 use super::change::terms::terms;
-use super::visible::{reservation, visible};
+use super::visible::{find_in_view, visible};
 use crate::Reservations;
 use crate::booking::indexes::BY_NUMBER;
 use crate::documents::booking_links;
@@ -27,7 +27,7 @@ const EARLIER_LINKS_CHECKED: u32 = 32;
 fn get_reservations(view: &View<'_>, caller: &Principal, request: &GetReservations) -> Vec<Reservation> {
     let ids = request.ids.iter().take(GetReservations::IDS_MAX);
     ids.filter_map(|id| visible(view, caller, *id).ok())
-        .filter(|found| found.hotel == request.hotel)
+        .filter(|reservation| reservation.hotel == request.hotel)
         .collect()
 }
 
@@ -37,16 +37,17 @@ fn get_reservation_by_link(
     view: &View<'_>,
     request: &GetReservationByLink,
 ) -> Result<Reservation, Refusal> {
-    let found = reservation(view, request.reservation).ok_or(Refusal::NoSuchReservation)?;
+    let reservation = find_in_view(view, request.reservation).ok_or(Refusal::NoSuchReservation)?;
     let is_tag_of = |number| {
-        let link = BookingLink { reservation: found.id, number };
+        let link = BookingLink { reservation: reservation.id, number };
         booking_links::verify(&service.links, link, &request.tag)
     };
-    if is_tag_of(found.correspondence.link) {
-        return Ok(found);
+    if is_tag_of(reservation.correspondence.link) {
+        return Ok(reservation);
     }
     // Only the holder of a previously valid link is told that it was replaced.
-    let earlier = found.correspondence.link.saturating_sub(EARLIER_LINKS_CHECKED)..found.correspondence.link;
+    let earlier = reservation.correspondence.link.saturating_sub(EARLIER_LINKS_CHECKED)
+        ..reservation.correspondence.link;
     if earlier.rev().any(is_tag_of) { Err(Refusal::LinkReplaced) } else { Err(Refusal::NoSuchReservation) }
 }
 
@@ -80,8 +81,8 @@ fn find_booking(view: &View<'_>, request: &FindBooking) -> Option<ReservationId>
     let mut ids = view.scan_back(&BY_NUMBER, &number).map(|((_, id), ())| id);
     let email = domain::email::key(&request.email);
     let has_address = |id: &ReservationId| {
-        reservation(view, *id)
-            .and_then(|found| found.booker.guest.email)
+        find_in_view(view, *id)
+            .and_then(|reservation| reservation.booker.guest.email)
             .is_some_and(|own| domain::email::key(&own) == email)
     };
     ids.find(has_address)
@@ -128,9 +129,9 @@ fn get_payable(view: &View<'_>, caller: &Principal, request: &GetPayable) -> Res
 
 #[group::handler]
 fn get_receipt_details(view: &View<'_>, request: &GetReceiptDetails) -> Result<Payable, Refusal> {
-    let found = reservation(view, request.reservation).ok_or(Refusal::NoSuchReservation)?;
-    let hotel = hotel(view, found.hotel)?.hotel;
-    Ok(receipt::of_lost_payment(found, request.payment, request.amount, &hotel))
+    let reservation = find_in_view(view, request.reservation).ok_or(Refusal::NoSuchReservation)?;
+    let hotel = hotel(view, reservation.hotel)?.hotel;
+    Ok(receipt::of_lost_payment(reservation, request.payment, request.amount, &hotel))
 }
 
 /// Whether the payment's outcome has been applied. A payment is marked as open here before `payments`

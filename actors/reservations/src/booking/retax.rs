@@ -16,7 +16,7 @@ use domain::pricing::{allocate, round};
 use domain::tourist_tax::{self};
 use domain::{BookedExtra, Currency, Date, Extra, Hotel, Percent, TaxAmount, TaxDue};
 
-use super::agreed_price::{of_day_use, of_total, set_total};
+use super::agreed_price::{day_use_charge, prices_for_total, set_total};
 use super::change::kept_nights::{Taxes, is_rounding, set_taxes};
 use super::external::channel::conversion::with_tourist_tax;
 use crate::booking::quotes;
@@ -191,7 +191,7 @@ fn for_total<'a>(mut hotel: Cow<'a, Hotel>, quote: &Quote, is_external: bool) ->
 /// tax, so its whole base counts as a difference.
 fn is_outdated(booked: &Quote, posted: &Folio, night: Date, hotel: &Hotel) -> bool {
     let is_night = |date: Date| date == night;
-    let difference = Taxes::posted(posted, is_night).plus(&Taxes::of(booked, is_night, hotel), -1);
+    let difference = Taxes::posted(posted, is_night).plus(&Taxes::calculated(booked, is_night, hotel), -1);
     let increment = booked.currency.rounding_increment();
     difference.0.iter().flatten().any(|tax| match tax.rate {
         Some(_) => !is_rounding(tax, rounding(booked)),
@@ -215,15 +215,16 @@ fn gross(posted: &Folio, dates: impl Fn(Date) -> bool) -> i64 {
 fn tax_nights(quote: &mut Quote, posted: &Folio, nights: &[Date], total: Option<i64>, hotel: &Hotel) {
     let dates = quote.stay;
     let is_chosen = |night: Date| nights.contains(&night);
-    let mut taxes =
-        Taxes::of(quote, is_chosen, hotel).rounded_as(Taxes::posted(posted, is_chosen), rounding(quote));
+    let mut taxes = Taxes::calculated(quote, is_chosen, hotel)
+        .rounded_as(Taxes::posted(posted, is_chosen), rounding(quote));
     let own = quote.priced_nights().filter(|(night, _)| nights.contains(night));
     let prices: Vec<i64> = own.map(|(_, price)| price).collect();
     let in_total = &mut taxes.0[0];
     let added: i64 = in_total.iter().filter(|tax| !tax.included).map(|tax| tax.amount).sum();
     let per_person: i64 = in_total.iter().filter(|tax| tax.rate.is_none()).map(|tax| tax.amount).sum();
     if let Some(total) = total.filter(|total| *total != prices.iter().sum::<i64>() + added)
-        && let Some(priced) = of_total(quote, (nights, prices.as_slice()), (total - per_person).max(0), hotel)
+        && let Some(priced) =
+            prices_for_total(quote, (nights, prices.as_slice()), (total - per_person).max(0), hotel)
     {
         for (night, price) in priced.nightly {
             quote.nightly[night.0.abs_diff(dates.check_in().0) as usize] = price;
@@ -262,7 +263,7 @@ fn retax_day_use(reservation: &mut Reservation, hotel: &Hotel, posting: Posting)
     let open =
         reservation.folio.standing().filter(|(_, line)| line.is_day_price() && line.date >= posting.today);
     for (number, line) in open {
-        let Ok(charge) = of_day_use(&mut reservation.as_quote(), line.amount, hotel) else { continue };
+        let Ok(charge) = day_use_charge(&mut reservation.as_quote(), line.amount, hotel) else { continue };
         let is_same = charge.taxes.len() == line.taxes.len()
             && charge.taxes.iter().zip(&line.taxes).all(|(new, old)| new.is_same_tax(old));
         if !is_same {

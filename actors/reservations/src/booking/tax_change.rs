@@ -107,8 +107,9 @@ fn preview(
     let today = queries::business_date(view, &queries::hotel(view, hotel.id)?.hotel);
     let posting = Posting::on(clock::now_in(view, hotel.id), today);
     let shown_max = if staff_may(caller, hotel.id, scope::RESERVATIONS_READ) { RETAXED_SHOWN } else { 0 };
-    let taxes =
-        |of: &Reservation| -> i64 { of.folio.taxes(FolioItem::is_charge).iter().map(|tax| tax.amount).sum() };
+    let taxes = |one: &Reservation| -> i64 {
+        one.folio.taxes(FolioItem::is_charge).iter().map(|tax| tax.amount).sum()
+    };
     let mut preview = TaxPreview::default();
     for id in open_after(view, hotel.id, TaxChange::start(today), today) {
         let Some(before) = view.get(&RESERVATIONS, &id) else { continue };

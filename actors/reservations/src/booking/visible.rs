@@ -9,7 +9,7 @@ use protocol::Principal;
 use crate::frame::access;
 use crate::records::RESERVATIONS;
 
-pub(super) fn reservation(view: &View<'_>, id: ReservationId) -> Option<Reservation> {
+pub(super) fn find_in_view(view: &View<'_>, id: ReservationId) -> Option<Reservation> {
     view.get(&RESERVATIONS, &id)
 }
 
@@ -19,7 +19,7 @@ pub(crate) fn visible(
     caller: &Principal,
     id: ReservationId,
 ) -> Result<Reservation, Refusal> {
-    reservation(view, id)
-        .filter(|found| access::may_reach(caller, found, scope::RESERVATIONS_READ))
+    find_in_view(view, id)
+        .filter(|reservation| access::may_reach(caller, reservation, scope::RESERVATIONS_READ))
         .ok_or(Refusal::NoSuchReservation)
 }

@@ -24,7 +24,7 @@ group::trees!(
     pub(crate) const SEGMENTS: Index<SegmentKey, Segment> = Index::new(
         54,
         "segments of stays",
-        &RESERVATIONS.entries(|_, found| segments::of_reservation(found)),
+        &RESERVATIONS.entries(|_, reservation| segments::of_reservation(reservation)),
     )
     .finished();
 
@@ -32,8 +32,8 @@ group::trees!(
     pub(crate) const ROOM_SEGMENTS: Index<RoomSegmentKey, Segment> = Index::new(
         199,
         "segments of stays by room",
-        &RESERVATIONS.entries(|_, found| {
-            segments::of_reservation(found).into_iter().filter_map(
+        &RESERVATIONS.entries(|_, reservation| {
+            segments::of_reservation(reservation).into_iter().filter_map(
                 |((room_type, until, id, stay), segment)| {
                     let room = segment.room.or((segment.status != StayStatus::Departed).then_some(NO_ROOM))?;
                     Some(((room_type, room, until, id, stay), segment))

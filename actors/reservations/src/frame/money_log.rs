@@ -46,9 +46,9 @@ pub(crate) fn note(
 /// Logs the amounts of a portal that staff has entered or raised. That needs a recent sign-in if the booking existed `before`, because its
 /// guest may just have paid in cash, or if the commission leaves less than half.
 pub(crate) fn portal_amounts(turn: &mut Turn<'_>, before: Option<&Reservation>, after: &Reservation) {
-    let of = |one: &Reservation| (one.folio.collected(), one.portal_money().commission);
-    let (old_collected, old_commission) = before.map_or((0, 0), of);
-    let (collected, commission) = of(after);
+    let amounts = |one: &Reservation| (one.folio.collected(), one.portal_money().commission);
+    let (old_collected, old_commission) = before.map_or((0, 0), amounts);
+    let (collected, commission) = amounts(after);
     let price = after.booked_total();
     let is_sensitive = before.is_some() || is_given_away(price, price - commission);
     for (kind, amount) in [

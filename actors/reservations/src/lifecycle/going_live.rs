@@ -49,9 +49,9 @@ pub(crate) fn cancel_test_bookings(turn: &mut Turn<'_>, after: ReservationId) {
     if let Some((last, _)) = batch.last() {
         turn.schedule(turn.now(), Timer::CancelTestBookings(*last));
     }
-    for (id, found) in batch {
-        let has_traces = holds_rooms(&found) || (found.was_confirmed() && !found.origin.is_discarded);
-        if counts(found.origin.test_bank, bank) || !has_traces {
+    for (id, scanned) in batch {
+        let has_traces = holds_rooms(&scanned) || (scanned.was_confirmed() && !scanned.origin.is_discarded);
+        if counts(scanned.origin.test_bank, bank) || !has_traces {
             continue;
         }
         // Read it again: an earlier cancellation in this batch may have changed its room.
@@ -76,7 +76,7 @@ fn release_guests(turn: &mut Turn<'_>, test: &Reservation, bank: Option<BankMode
         let Some(record) = record.filter(|record| record.is_edited && is_made(record)) else { continue };
         let rows = turn.scan(&GUEST_RESERVATIONS, &(guest,), BATCH);
         let mut own = rows.iter().filter_map(|((.., id), ())| turn.get(&RESERVATIONS, id));
-        if rows.len() < BATCH && own.all(|found| !counts(found.origin.test_bank, bank)) {
+        if rows.len() < BATCH && own.all(|booking| !counts(booking.origin.test_bank, bank)) {
             guests::put(turn, GuestRecord { is_edited: false, ..record }, now, &mut Vec::new());
         }
     }
@@ -95,17 +95,17 @@ pub(crate) fn close_demo_hotels(turn: &mut Turn<'_>, after: HotelId) {
 #[group::handler]
 fn rehearsal(view: &View<'_>, _: GetRehearsal) -> Rehearsal {
     let demo_hotels = view.all(&HOTELS).filter(|(_, row)| row.hotel.demo && row.hotel.active).count() as u64;
-    let mut found = Rehearsal { demo_hotels, ..Rehearsal::default() };
+    let mut rehearsal = Rehearsal { demo_hotels, ..Rehearsal::default() };
     for (id, test) in
         view.all(&RESERVATIONS).filter(|(_, reservation)| reservation.origin.test_bank.is_some())
     {
         if !holds_rooms(&test) {
-            found.ended += 1;
+            rehearsal.ended += 1;
             continue;
         }
-        found.open += 1;
-        if found.shown.len() < TEST_BOOKINGS_SHOWN {
-            found.shown.push(TestBooking {
+        rehearsal.open += 1;
+        if rehearsal.shown.len() < TEST_BOOKINGS_SHOWN {
+            rehearsal.shown.push(TestBooking {
                 id,
                 hotel: test.hotel,
                 stay: test.dates(),
@@ -113,5 +113,5 @@ fn rehearsal(view: &View<'_>, _: GetRehearsal) -> Rehearsal {
             });
         }
     }
-    found
+    rehearsal
 }

@@ -16,8 +16,10 @@ group::trees!(
     pub(crate) const BY_CHANGE: Index<(HotelId, u8, Timestamp, ReservationId)> = Index::new(
         102,
         "reservations by change",
-        &RESERVATIONS.keys(|id, found| {
-            found.was_confirmed().then(|| (found.hotel, found.status() as u8, found.updated_at, *id))
+        &RESERVATIONS.keys(|id, reservation| {
+            reservation
+                .was_confirmed()
+                .then(|| (reservation.hotel, reservation.status() as u8, reservation.updated_at, *id))
         }),
     )
     .finished();
@@ -26,9 +28,10 @@ group::trees!(
     pub(crate) const DEADLINES: Index<(HotelId, u8, Date, ReservationId)> = Index::new(
         120,
         "deadlines",
-        &RESERVATIONS.keys(|id, found| {
-            let key =
-                |deadline: Deadline| Some((found.hotel, deadline as u8, found.deadline(deadline)?, *id));
+        &RESERVATIONS.keys(|id, reservation| {
+            let key = |deadline: Deadline| {
+                Some((reservation.hotel, deadline as u8, reservation.deadline(deadline)?, *id))
+            };
             key(Deadline::OfOption).or_else(|| key(Deadline::OfDeposit))
         }),
     );
@@ -37,9 +40,9 @@ group::trees!(
     pub(crate) const MISSING_INVOICES: Index<(HotelId, Date, ReservationId)> = Index::new(
         197,
         "reservations without an invoice",
-        &RESERVATIONS.keys(|id, found| {
-            let date = found.missing_invoices().into_iter().map(|missing| missing.date).min()?;
-            Some((found.hotel, date, *id))
+        &RESERVATIONS.keys(|id, reservation| {
+            let date = reservation.missing_invoices().into_iter().map(|missing| missing.date).min()?;
+            Some((reservation.hotel, date, *id))
         }),
     );
 
@@ -47,7 +50,7 @@ group::trees!(
     pub(crate) const UNINVOICED: Index<(CompanyId, Date, ReservationId), UninvoicedRow> = Index::new(
         143,
         "uninvoiced charges of companies",
-        &RESERVATIONS.entries(|_, found| uninvoiced(found)),
+        &RESERVATIONS.entries(|_, reservation| uninvoiced(reservation)),
     );
 );
 

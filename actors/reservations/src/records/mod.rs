@@ -33,9 +33,9 @@ group::trees!(
         Tree::new(33, "room types").by_slot(|room_type| room_type.slot());
 
     pub(crate) const RESERVATIONS: Tree<ReservationId, Reservation> =
-        Tree::new(35, "reservations").by_slot(|reservation| reservation.slot()).finished_if(|found| {
+        Tree::new(35, "reservations").by_slot(|reservation| reservation.slot()).finished_if(|reservation| {
             matches!(
-                found.status(),
+                reservation.status(),
                 Status::CheckedOut | Status::Expired | Status::Cancelled | Status::NoShow
             )
         });

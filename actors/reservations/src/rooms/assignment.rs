@@ -133,7 +133,7 @@ fn continue_rooms(turn: &mut Turn<'_>, reservation: &mut Reservation) -> Vec<Row
         let others = others.filter(|_| !own.iter().any(|row| shares_room(row, &(key, wanted))));
         let closed = room.closed.within(segments::nights(&(key, segment)));
         let is_open =
-            closed.without(&closures::of_source(turn, &room, &reservation.origin.source)).is_empty();
+            closed.without(&closures::closed_by_source(turn, &room, &reservation.origin.source)).is_empty();
         let can_displace = !segment.is_movable() && room.feeds.is_empty();
         match others.filter(|_| is_open) {
             Some(others) if others.iter().all(|(_, other)| other.is_movable() && can_displace) => {
@@ -166,7 +166,7 @@ pub(crate) fn successors(
     reservation: &Reservation,
     released: &[Night],
 ) -> Result<Vec<Row>, Refusal> {
-    let mut found = Vec::new();
+    let mut successors = Vec::new();
     for night in released {
         let Some(room) = night.room.and_then(|room| turn.get(&ROOMS, &(reservation.hotel, room))) else {
             continue;
@@ -175,11 +175,11 @@ pub(crate) fn successors(
         // one.
         let rows = others_in(turn, reservation.id, &room, night.date, night.date.plus_days(1));
         let mut rows = rows.map_err(|night| Refusal::RoomTaken { night })?;
-        rows.retain(|row| !found.contains(row));
-        found.extend(rows);
+        rows.retain(|row| !successors.contains(row));
+        successors.extend(rows);
     }
     let first = released.iter().map(|night| night.date).min();
-    first.map_or(Ok(()), |from| require_movable(&found, from)).map(|()| found)
+    first.map_or(Ok(()), |from| require_movable(&successors, from)).map(|()| successors)
 }
 
 /// Stores a stay temporarily, with no other effects. The caller must restore the previous

@@ -31,7 +31,7 @@ pub(crate) fn of_feeds<'a>(feeds: impl IntoIterator<Item = &'a FeedState>) -> Ni
 }
 
 /// The nights on which the portal of a reservation has closed a room.
-pub(crate) fn of_source(turn: &Turn<'_>, room: &Room, source: &Source) -> NightSet {
+pub(crate) fn closed_by_source(turn: &Turn<'_>, room: &Room, source: &Source) -> NightSet {
     of_feeds(feeds_in_turn(turn, room).iter().filter(|feed| feed.is_source(source)))
 }
 
@@ -86,8 +86,9 @@ pub(super) type Claim = fn(&Turn<'_>, &Room, &Row) -> bool;
 
 /// Whether the closure is this same booking, which has also arrived through an import or a channel manager.
 pub(super) fn is_same_booking(turn: &Turn<'_>, room: &Room, row @ ((.., id, _), _): &Row) -> bool {
-    let closed =
-        turn.get(&RESERVATIONS, id).map(|reservation| of_source(turn, room, &reservation.origin.source));
+    let closed = turn
+        .get(&RESERVATIONS, id)
+        .map(|reservation| closed_by_source(turn, room, &reservation.origin.source));
     closed.is_some_and(|closed| segments::nights(row).each().all(|night| closed.contains(night)))
 }
 

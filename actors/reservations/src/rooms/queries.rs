@@ -110,10 +110,11 @@ fn add_stay(view: &View<'_>, status: &mut RoomStatus, row @ &((_, until, ..), se
 
 /// Whether guests who change their room after this row still have its door.
 fn has_yet_to_move(view: &View<'_>, &((room_type, until, id, number), _): &Row) -> bool {
-    let Some((found, facts)) = view.get(&RESERVATIONS, &id).zip(view.get(&ROOM_TYPES, &room_type)) else {
+    let Some((reservation, facts)) = view.get(&RESERVATIONS, &id).zip(view.get(&ROOM_TYPES, &room_type))
+    else {
         return false;
     };
-    let now = clock::now_in(view, found.hotel);
+    let now = clock::now_in(view, reservation.hotel);
     let local = LocalTime { times: facts.times, zone: zone::named(&facts.time_zone), now };
-    found.stay(number).is_some_and(|stay| now < local.moves_at(&found, stay, until))
+    reservation.stay(number).is_some_and(|stay| now < local.moves_at(&reservation, stay, until))
 }

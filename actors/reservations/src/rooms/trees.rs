@@ -16,7 +16,7 @@ group::trees!(
     /// A hotel's stays that have been confirmed, by status. In-house and departed stays are then sorted by their last day, and all
     /// others by check-in date.
     pub(crate) const STAYS: Index<StayKey, StayRow> =
-        Index::new(110, "stays by status", &RESERVATIONS.entries(|_, found| stays(found)))
+        Index::new(110, "stays by status", &RESERVATIONS.entries(|_, reservation| stays(reservation)))
             .finished_if(|row| !matches!(row.status, StayStatus::Expected | StayStatus::InHouse));
 
     /// The [`SEGMENTS`] of the stays in house: the room, the reservation, the number of the stay, and the day after the last night
@@ -24,8 +24,8 @@ group::trees!(
     pub(crate) const OCCUPIED_ROOMS: Index<(RoomId, ReservationId, u16, Date)> = Index::new(
         111,
         "stays in house by room",
-        &RESERVATIONS.keys(|_, found| {
-            segments::of_reservation(found).into_iter().filter_map(|((_, until, id, stay), segment)| {
+        &RESERVATIONS.keys(|_, reservation| {
+            segments::of_reservation(reservation).into_iter().filter_map(|((_, until, id, stay), segment)| {
                 Some((segment.room.filter(|_| segment.status == StayStatus::InHouse)?, id, stay, until))
             })
         }),

@@ -61,7 +61,7 @@ pub fn all(view: &View<'_>) -> Vec<String> {
     violations.extend(books.finish(view));
     violations.extend(crate::books::cash_book::invariants::all(view));
     violations.extend(counters_match_the_holds(view));
-    violations.extend(crate::booking::register::invariants::entries_follow_their_stays(view));
+    violations.extend(crate::booking::register::invariants::entries_match_their_stays(view));
     violations
 }
 

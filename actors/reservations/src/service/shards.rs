@@ -8,10 +8,10 @@ use crate::records::timer::Timer;
 use crate::{Effect, Reservations};
 
 pub(crate) fn distribution() -> Distribution {
-    Distribution::new::<Reservations>(of_timer, of_effect).replies::<Reservations>(of_reply)
+    Distribution::new::<Reservations>(timer_slot, effect_slot).replies::<Reservations>(reply_slot)
 }
 
-fn of_effect(effect: &Effect) -> Slot {
+fn effect_slot(effect: &Effect) -> Slot {
     match effect {
         Effect::Mail { reservation, .. } | Effect::MailMessage { reservation, .. } => reservation.slot(),
         Effect::MailInvoice { invoice } => invoice.slot(),
@@ -21,7 +21,7 @@ fn of_effect(effect: &Effect) -> Slot {
     }
 }
 
-fn of_timer(timer: &Timer) -> Slot {
+fn timer_slot(timer: &Timer) -> Slot {
     match timer {
         Timer::ExpireHold(reservation)
         | Timer::ExpireOption(reservation)
@@ -52,7 +52,7 @@ fn of_timer(timer: &Timer) -> Slot {
     }
 }
 
-fn of_reply(reply: &Reply) -> Option<Slot> {
+fn reply_slot(reply: &Reply) -> Option<Slot> {
     match reply {
         Reply::Reservation(reservation) => Some(reservation.id.slot()),
         Reply::Posted(posted) => Some(posted.reservation.id.slot()),

@@ -138,11 +138,11 @@ pub(in crate::booking) fn write_recovery_record(
 /// reveal the change. For example, the guest has paid the balance in cash, or has shortened the stay.
 fn is_hidden_from_bank(before: &Reservation, after: &Reservation) -> bool {
     let terms = |reservation: &Reservation| (reservation.dates(), reservation.booked_total());
-    let by_card = |of: &Reservation| of.accepted_payments().filter(|paid| paid.method.is_none()).count();
+    let by_card = |one: &Reservation| one.accepted_payments().filter(|paid| paid.method.is_none()).count();
     let is_settled_at_desk =
         after.due_from_guest() < before.due_from_guest() && by_card(before) == by_card(after);
     let no_shows =
-        |of: &Reservation| of.stays.iter().filter(|stay| stay.state.status() == StayStatus::NoShow).count();
+        |one: &Reservation| one.stays.iter().filter(|stay| stay.state.status() == StayStatus::NoShow).count();
     is_settled_at_desk
         || is_active(after) && (terms(before) != terms(after) || no_shows(before) > no_shows(after))
 }
@@ -158,7 +158,9 @@ fn reconcile_recovery_record(
     turn: &mut Turn<'_>,
     ReconcileRecoveryRecord { record, .. }: ReconcileRecoveryRecord,
 ) {
-    let lacks = |found: &Reservation| found.was_confirmed() && booking_state(found).lacks(record.kind);
+    let lacks = |reservation: &Reservation| {
+        reservation.was_confirmed() && booking_state(reservation).lacks(record.kind)
+    };
     let Some(mut reservation) = find(turn, record.reservation).filter(lacks) else { return };
     let now = clock::now(turn, reservation.hotel);
     let (kind, is_settled) = match record.kind {

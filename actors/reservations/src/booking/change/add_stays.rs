@@ -100,7 +100,8 @@ fn own_extras(reservation: &Reservation) -> Vec<domain::BookedExtra> {
 
 /// Whether the latest change added the rooms of this exact offer.
 fn was_added(reservation: &Reservation, added: &Quote) -> bool {
-    let of = |part: &Quote| (part.expires_at, part.rate_plan, part.stay, part.rooms, part.guests);
+    let offered = |part: &Quote| (part.expires_at, part.rate_plan, part.stay, part.rooms, part.guests);
     let latest = reservation.changes.latest.as_ref().filter(|latest| !latest.quote.combined.is_empty());
-    latest.is_some_and(|latest| latest.quote.changed_parts().map(of).eq(added.parts().iter().map(of)))
+    latest
+        .is_some_and(|latest| latest.quote.changed_parts().map(offered).eq(added.parts().iter().map(offered)))
 }

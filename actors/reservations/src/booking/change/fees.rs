@@ -16,7 +16,7 @@ use protocol::Timestamp;
 use super::dates::contains;
 
 /// The share of the cancellation fee that falls due when identical rooms change from `old` to `new`.
-pub(super) fn of_policy(old: &Quote, new: &Quote, now: Timestamp) -> i64 {
+pub(super) fn policy_fee(old: &Quote, new: &Quote, now: Timestamp) -> i64 {
     if only_adds_nights(old, new) {
         return 0;
     }

@@ -28,7 +28,7 @@ pub(crate) fn kept(reservation: &Reservation, part: &BookedPart) -> Quote {
 /// the offer.
 pub(super) fn are_kept(quote: &Quote, booked: &Quote) -> bool {
     let over = usize::from(quote.nights_over);
-    let extras = |of: &Quote| of.extras_before(quote.first_open_night());
+    let extras = |one: &Quote| one.extras_before(quote.first_open_night());
     quote.priced_nights().take(over).eq(booked.priced_nights().take(over))
         && (over == 0 || extras(quote) == extras(booked))
 }
@@ -50,11 +50,11 @@ pub(crate) fn keep(quote: &mut Quote, reservation: &Reservation, over: u8, hotel
     let rounding = (kept + 1) * quote.currency.rounding_increment();
 
     let charged = Taxes::posted(&reservation.folio, is_kept);
-    let taxes = if charged.is_within(rounding, &Taxes::of(quote, is_kept, hotel)) {
+    let taxes = if charged.is_within(rounding, &Taxes::calculated(quote, is_kept, hotel)) {
         // These nights would have the same taxes on the new terms, so each is rounded once for the whole stay.
-        Taxes::of(quote, |_| true, hotel)
+        Taxes::calculated(quote, |_| true, hotel)
     } else {
-        Taxes::of(quote, |night| !is_kept(night), hotel).plus(&charged, 1)
+        Taxes::calculated(quote, |night| !is_kept(night), hotel).plus(&charged, 1)
     };
     let unchanged = Taxes([booked.taxes, booked.taxes_at_hotel]);
     let is_unchanged = quote.nightly == booked.nightly && taxes.is_within(rounding, &unchanged);
@@ -81,7 +81,7 @@ pub(super) fn keep_price(quote: &mut Quote, reservation: &Reservation, hotel: &H
     for ((price, (old, _)), part) in quote.nightly[over..].iter_mut().zip(open).zip(parts) {
         *price = old.unwrap_or(0) + part;
     }
-    set_taxes(quote, Taxes::of(quote, |_| true, hotel));
+    set_taxes(quote, Taxes::calculated(quote, |_| true, hotel));
     keep(quote, reservation, quote.nights_over, hotel);
 }
 
@@ -95,7 +95,7 @@ pub(super) fn deduct_lapsed_discounts(
     before: &Quote,
     after: &Quote,
 ) {
-    let sum = |of: &Quote| of.nightly.iter().sum::<i64>();
+    let sum = |one: &Quote| one.nightly.iter().sum::<i64>();
     let lapsed = pricing::round((sum(after) - sum(before)).into(), 1, quote.currency);
     if lapsed <= 0 {
         return;
@@ -105,7 +105,7 @@ pub(super) fn deduct_lapsed_discounts(
     for (price, part) in quote.nightly[over..].iter_mut().zip(parts) {
         *price = (*price - part).max(0);
     }
-    set_taxes(quote, Taxes::of(quote, |_| true, hotel));
+    set_taxes(quote, Taxes::calculated(quote, |_| true, hotel));
     keep(quote, reservation, quote.nights_over, hotel);
 }
 
@@ -114,7 +114,7 @@ pub(super) fn deduct_lapsed_discounts(
 pub(super) fn with_prices(quote: &Quote, prices: &[i64], reservation: &Reservation, hotel: &Hotel) -> Quote {
     let mut priced = Quote { room_prices: Vec::new(), savings: 0, ..quote.clone() };
     priced.nightly[usize::from(quote.nights_over)..].copy_from_slice(prices);
-    let taxes = Taxes::of(&priced, |_| true, hotel);
+    let taxes = Taxes::calculated(&priced, |_| true, hotel);
     set_taxes(&mut priced, taxes);
     if reservation.was_confirmed() {
         keep(&mut priced, reservation, quote.nights_over, hotel);
@@ -165,7 +165,7 @@ impl Taxes {
     }
 
     /// Calculates the taxes under the hotel's current rules, for the quote's rate plan and guests.
-    pub fn of(quote: &Quote, nights: impl Fn(Date) -> bool, hotel: &Hotel) -> Self {
+    pub fn calculated(quote: &Quote, nights: impl Fn(Date) -> bool, hotel: &Hotel) -> Self {
         let priced = quote.priced_nights().filter(|(night, _)| nights(*night));
         let percentages = pricing::price_stay(priced, 1, quote.meals(), &hotel.taxes, hotel.currency).taxes;
         let people = quotes::occupancy(quote.stay, quote.guests, &quote.children);

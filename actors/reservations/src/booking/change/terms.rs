@@ -138,11 +138,12 @@ pub(super) fn settle(
     Posting::on(now, old.stay.check_in()).change(&mut changed, &change);
     change.discount_used = reservation.folio.discount_on_stay() - changed.folio.discount_on_stay();
     // The booker is not charged for nights that a company or another guest pays for.
-    let of_others = |of: &Reservation| {
-        let lines = of.folio.lines.iter().filter(|line| line.payer != contracts::reservations::Payer::Booker);
+    let of_others = |version: &Reservation| {
+        let lines =
+            version.folio.lines.iter().filter(|line| line.payer != contracts::reservations::Payer::Booker);
         lines
             .filter(|line| line.item.is_charge())
-            .map(|line| line.amount - of.folio.amount_for(line, FolioItem::is_due_at_hotel))
+            .map(|line| line.amount - version.folio.amount_for(line, FolioItem::is_due_at_hotel))
             .sum::<i64>()
     };
     let difference = change.difference() - (of_others(&changed) - of_others(reservation));
@@ -203,7 +204,7 @@ fn guests_fee(reservation: &Reservation, old: &Quote, new: &Quote, now: Timestam
         if !old.policy.is_free_at(now) && !contains(old.stay, new.stay) && !contains(new.stay, old.stay) {
             return Err(Refusal::DatesAreFixed);
         }
-        let of_policy = fees::of_policy(old, new, now);
+        let of_policy = fees::policy_fee(old, new, now);
         let lost = fees::discount_lost(old, new);
         (fee, least) = (fee + of_policy.max(lost), least + lost);
     }
@@ -249,11 +250,11 @@ pub(crate) fn preview(total_before: i64, quote: Quote) -> StayChange {
 
 /// Whether two quotes are of the same stay at the same price.
 pub(crate) fn is_same(one: &Quote, other: &Quote) -> bool {
-    let of = |quote: &Quote| {
+    let rooms_and_party = |quote: &Quote| {
         let Quote { room_type, rate_plan, stay, rooms, guests, ref children, .. } = *quote;
         (room_type, rate_plan, stay, rooms, guests, children.clone())
     };
-    one.parts().iter().map(of).eq(other.parts().iter().map(of))
+    one.parts().iter().map(rooms_and_party).eq(other.parts().iter().map(rooms_and_party))
         && one.total == other.total
         && one.extras == other.extras
 }

@@ -21,10 +21,10 @@ fn set_company(turn: &mut Turn<'_>, request: &SetCompany) -> Result<Reservation,
     (after.billing.company, after.billing.commission) = (request.company, Percent::default());
     let mut wanted = Routing::default();
     if let Some(id) = request.company {
-        let found = turn.get(&COMPANIES, &(before.hotel, id));
+        let stored = turn.get(&COMPANIES, &(before.hotel, id));
         let is_new = before.billing.company != request.company;
         let company =
-            if is_new { companies::bookable(found)? } else { found.ok_or(CompanyRefusal::Unknown)? };
+            if is_new { companies::bookable(stored)? } else { stored.ok_or(CompanyRefusal::Unknown)? };
         after.billing.commission =
             if is_new { company.details.commission_percent } else { before.billing.commission };
         wanted = request.pays.unwrap_or(company.details.pays).routing(id);

@@ -28,7 +28,7 @@ pub(in crate::booking) fn audit(turn: &mut Turn<'_>, before: Option<&Reservation
 /// Logs a debt of guests that has gone without money: to a company, or with its charges, as in a no-show or an early departure. That is
 /// daily work, and so needs no recent sign-in.
 fn note_cleared_debt(turn: &mut Turn<'_>, before: &Reservation, after: &Reservation) {
-    let fall = |of: fn(&Reservation) -> i64| of(before) - of(after);
+    let fall = |sum: fn(&Reservation) -> i64| sum(before) - sum(after);
     let cleared = fall(|one| one.folio.sum_of_guests(|_| true).max(0));
     let billed =
         -fall(|one| one.folio.sum(FolioItem::is_charge) - one.folio.sum_of_guests(FolioItem::is_charge));
@@ -66,12 +66,10 @@ pub(crate) fn within_rights<T>(
     id: ReservationId,
     act: impl FnOnce(&mut Turn<'_>) -> Result<T, Refusal>,
 ) -> Result<T, Refusal> {
+    let names_hotels = !turn.caller().resources.is_empty();
     let at_desk = |turn: &Turn<'_>| {
-        let names_hotels = !turn.caller().resources.is_empty();
-        names_hotels
-            .then(|| find(turn, id))
-            .flatten()
-            .filter(|found| access::is_desk(turn.caller(), found.hotel))
+        let reservation = names_hotels.then(|| find(turn, id))??;
+        access::is_desk(turn.caller(), reservation.hotel).then_some(reservation)
     };
     let before = at_desk(turn);
     let reply = act(turn)?;

@@ -74,13 +74,13 @@ pub(super) fn named_lines(
     let numbers: BTreeSet<u32> = lines.iter().copied().collect();
     let remainders = reservation.folio.remainders();
     for (index, &number) in numbers.iter().enumerate() {
-        let found = reservation.folio.line(number).filter(|line| {
+        let charge = reservation.folio.line(number).filter(|line| {
             remainders.contains_key(&number)
                 && index < NAMED_LINES_MAX
                 && payer.is_none_or(|payer| payer == line.payer)
                 && (stay.is_none() || stay == line.stay)
         });
-        payer = Some(found.ok_or(InvalidField::DiscountLine { number })?.payer);
+        payer = Some(charge.ok_or(InvalidField::DiscountLine { number })?.payer);
     }
     Ok(numbers)
 }

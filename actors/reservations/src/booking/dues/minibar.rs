@@ -84,8 +84,8 @@ fn open_stay(
     let room = rooms::find(turn, hotel, room, scope::ROOMS_WRITE)?;
     let Signature { at: now, date: today, .. } = rooms::signature(turn, hotel)?;
     let rows = stays_in(turn, &room, today.plus_days(-PAST_DAYS), today.plus_days(1));
-    let found = rows.into_iter().find(|row| row.1.from == first_night && is_chargeable(row, today));
-    let ((.., id, stay), _) = found.ok_or(Refusal::NoSuchStay)?;
+    let row = rows.into_iter().find(|row| row.1.from == first_night && is_chargeable(row, today));
+    let ((.., id, stay), _) = row.ok_or(Refusal::NoSuchStay)?;
     let reservation = turn.get(&RESERVATIONS, &id).ok_or(Refusal::NoSuchStay)?;
     let posting = open(turn, &reservation, now)?;
     Ok((frame::hotel(turn, hotel)?, reservation, stay, posting))

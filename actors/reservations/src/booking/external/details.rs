@@ -10,12 +10,12 @@ use crate::hotel::limits::{AMOUNT_MAX, QUANTITY_MAX};
 /// The maximum number of taxes on a charge, including tourist taxes.
 const TAXES_MAX: usize = 15;
 
-pub(super) fn of_guest(external: &ExternalReservation) -> GuestDetails {
+pub(super) fn guest_details(external: &ExternalReservation) -> GuestDetails {
     GuestDetails { country: external.country.clone(), ..GuestDetails::default() }
 }
 
 pub(super) fn check(external: &ExternalReservation) -> Result<(), InvalidField> {
-    of_guest(external).check()?;
+    guest_details(external).check()?;
     let charges = external.details.charges.as_deref().unwrap_or_default();
     let are_valid = charges.len() <= LINES_MAX / 2 && charges.iter().all(is_valid);
     are_valid.ok_or(InvalidField::ExternalDetails { charges_max: LINES_MAX as u32 / 2 })

@@ -147,7 +147,7 @@ fn enter(
     if reservation.terms.deposit.take().is_some() {
         reservation.parts.iter_mut().for_each(|part| part.payment = PaymentSchedule::AT_HOTEL);
     }
-    let mut portal = base::of(reservation);
+    let mut portal = base::record(reservation);
     portal.was_imported = was_imported;
     let former = std::mem::replace(&mut reservation.origin.source, source(entry));
     let former_id = former.external_id().map(|(_, id)| id);

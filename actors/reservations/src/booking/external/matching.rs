@@ -133,9 +133,9 @@ impl<'a> Profile<'a> {
 
     /// The first with [`Likeness::Number`]. It reads no others, so that a large import stays fast.
     pub(super) fn by_number(&self, turn: &Turn<'_>, hotel: HotelId) -> Option<Reservation> {
-        let (likeness, found) =
+        let (likeness, reservation) =
             self.read(turn, hotel, self.number_keys(!self.is_import)).into_iter().next()?;
-        (likeness == Likeness::Number).then_some(found)
+        (likeness == Likeness::Number).then_some(reservation)
     }
 
     fn read(

@@ -218,7 +218,7 @@ impl<'a> Recorder<'a> {
             _ => None,
         };
         if let Some(commission) = commission {
-            let mut record = channel::base::of(&reservation);
+            let mut record = channel::base::record(&reservation);
             record.money.commission = commission;
             let collected = self.collected(external);
             if collected > 0 {
@@ -273,7 +273,7 @@ impl<'a> Recorder<'a> {
             requests: details.requests.clone(),
             reference: external.source.external_id().map(|(_, id)| id.to_owned()),
             address: None,
-            details: details::of_guest(external),
+            details: details::guest_details(external),
             guest_names: external.stays.iter().map(|stay| stay.guest_name.clone()).collect(),
             has_verified_account: false,
             return_url: None,
@@ -353,7 +353,7 @@ impl<'a> Recorder<'a> {
             let payment = if paid < covered { ChannelPayment::AtHotel } else { ChannelPayment::AtChannel };
             let money = PortalMoney { stated: paid, collected: paid, ..PortalMoney::default() };
             reservation.origin.portal =
-                Some(Box::new(PortalRecord { money, payment, ..channel::base::of(&reservation) }));
+                Some(Box::new(PortalRecord { money, payment, ..channel::base::record(&reservation) }));
             // The portal owes only the part that it can cover.
             paid = (paid - covered).max(0);
         }

@@ -35,16 +35,16 @@ impl Arrived<'_> {
         stored: impl Fn((HotelId, u128)) -> Option<Reservation>,
     ) -> Option<Reservation> {
         let is_only_room = hotel.room_types.iter().any(|own| own.id == self.room_type && own.rooms == 1);
-        let is_it = |(found, id): &(Reservation, String)| {
-            found.origin.source.external_id().is_some_and(|(_, own)| own == id)
-                && (found.status() != Status::Cancelled && found.booker.erased_at.is_none())
-                && found.dates() == self.dates
-                && found.stays.iter().all(|stay| stay.last_night().room_type == self.room_type)
-                && (is_only_room || lower_case(&found.booker.guest.name) == lower_case(self.name))
+        let is_it = |(reservation, id): &(Reservation, String)| {
+            reservation.origin.source.external_id().is_some_and(|(_, own)| own == id)
+                && (reservation.status() != Status::Cancelled && reservation.booker.erased_at.is_none())
+                && reservation.dates() == self.dates
+                && reservation.stays.iter().all(|stay| stay.last_night().room_type == self.room_type)
+                && (is_only_room || lower_case(&reservation.booker.guest.name) == lower_case(self.name))
         };
         ids(self.dates.check_in())
             .map_while(|id| Some((stored((hotel.id, booking_key(self.channel, &id)))?, id)))
             .find(is_it)
-            .map(|(found, _)| found)
+            .map(|(reservation, _)| reservation)
     }
 }

@@ -9,7 +9,7 @@ use domain::{Date, Hotel};
 use jiff::tz::TimeZone;
 
 use super::details;
-use crate::booking::agreed_price::{of_day_use, set_total};
+use crate::booking::agreed_price::{day_use_charge, set_total};
 use crate::booking::{check_guest_name, quotes};
 use crate::frame::zone;
 use crate::hotel::limits::AMOUNT_MAX;
@@ -48,7 +48,7 @@ pub(super) fn checked(
         return Err(InvalidField::TooManyParts { max: PARTS_MAX as u32 });
     }
     let hotel = &*hotel.after_nights(external.details.nights_before);
-    let parts = external.stays.iter().map(|stay| of_stay(stay, hotel, zone));
+    let parts = external.stays.iter().map(|stay| price_stay(stay, hotel, zone));
     let mut quote = Quote::combine(parts.collect::<Result<_, _>>()?)?;
     let mut charges = external.details.charges.clone().unwrap_or_default();
     let paid_max = if external.details.charges.is_some() { AMOUNT_MAX } else { quote.total };
@@ -57,7 +57,7 @@ pub(super) fn checked(
             return Err(InvalidField::DayUse);
         }
         let price = quote.total;
-        let charge = of_day_use(&mut quote, price, hotel)?;
+        let charge = day_use_charge(&mut quote, price, hotel)?;
         if !matches!(external.status, ExternalStatus::Cancelled | ExternalStatus::NoShow) {
             charges.push(charge);
         }
@@ -75,7 +75,7 @@ pub(super) fn checked(
     Ok(Priced { quote, charges })
 }
 
-pub(super) fn of_stay(stay: &ExternalStay, hotel: &Hotel, zone: &TimeZone) -> Result<Quote, InvalidField> {
+pub(super) fn price_stay(stay: &ExternalStay, hotel: &Hotel, zone: &TimeZone) -> Result<Quote, InvalidField> {
     let room_type = hotel.room_types.iter().find(|known| known.id == stay.room_type);
     let room_type = room_type.ok_or(InvalidField::UnknownRoomType)?;
     let plan = stay.rate_plan.map_or(room_type.rate_plans.first(), |plan| room_type.rate_plan(plan));

@@ -103,9 +103,9 @@ impl<'a> Reader<'a> {
 
     /// A stay with its room on a date.
     pub fn stay(&mut self, (id, number): StayId, date: Date) -> Option<ListedStay> {
-        let found = self.reservation(id)?;
-        let (stay, status) = found.all_stays().find(|(stay, _)| stay.number == number)?;
-        let mut listed = ListedStay::new(found, stay, status, date);
+        let reservation = self.reservation(id)?;
+        let (stay, status) = reservation.all_stays().find(|(stay, _)| stay.number == number)?;
+        let mut listed = ListedStay::new(reservation, stay, status, date);
         let room = listed.room.and_then(|room| self.view.get(&ROOMS, &(self.hotel.id, room)));
         listed.occupant.room_number = room.map(|room| room.number);
         Some(listed)

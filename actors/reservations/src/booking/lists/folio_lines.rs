@@ -18,8 +18,8 @@ fn list(view: &View<'_>, request: &ListFolioLines) -> Result<FolioLinePage, Refu
     let start = after.map(|after| (after.rank, ReservationId(after.reservation.0.saturating_sub(1))));
     if let Some(since) = filter.updated_since {
         let rows = changed_after(view, hotel, None, start.unwrap_or((since.millis(), ReservationId(0))));
-        return Ok(page(view, rows, request, |_, found, number, line| {
-            filter.has_date(line.date) && changed_at(found, number, line) >= since
+        return Ok(page(view, rows, request, |_, reservation, number, line| {
+            filter.has_date(line.date) && changed_at(reservation, number, line) >= since
         }));
     }
     let first = filter.from.unwrap_or(Date(i32::MIN));
@@ -41,34 +41,30 @@ fn page(
     let limit = request.limit.clamp(1, 100) as usize;
     let mut items = Vec::new();
     let mut last = None;
-    for (rank, reservation) in rows {
-        let Some(found) = view.get(&RESERVATIONS, &reservation) else { continue };
-        for (number, line) in (1..).zip(&found.folio.lines) {
-            let position = Some(LinePosition { rank, reservation, number });
-            if position > request.after && is_wanted(rank, &found, number, line) {
+    for (rank, id) in rows {
+        let Some(reservation) = view.get(&RESERVATIONS, &id) else { continue };
+        for (number, line) in (1..).zip(&reservation.folio.lines) {
+            let position = Some(LinePosition { rank, reservation: id, number });
+            if position > request.after && is_wanted(rank, &reservation, number, line) {
                 if items.len() == limit {
                     return FolioLinePage { items, next: last };
                 }
-                let currency = found.currency;
-                let invoice = found.invoice_of_line(number);
-                items.push(ListedLine { reservation, number, line: line.clone(), currency, invoice });
+                let (line, currency) = (line.clone(), reservation.currency);
+                let invoice = reservation.invoice_of_line(number);
+                items.push(ListedLine { reservation: id, number, line, currency, invoice });
             }
             last = position;
         }
-        last = Some(LinePosition { rank, reservation, number: u32::MAX });
+        last = Some(LinePosition { rank, reservation: id, number: u32::MAX });
     }
     FolioLinePage { items, next: None }
 }
 
 /// When a line last changed. It shows its invoice, so it changes with every invoice that it is or was on.
 fn changed_at(reservation: &Reservation, number: u32, line: &FolioLine) -> Timestamp {
-    let invoices =
-        reservation.billing.invoices.iter().filter(|invoiced| invoiced.lines.binary_search(&number).is_ok());
-    let to_companies = reservation
-        .billing
-        .company_invoices
-        .iter()
-        .filter(|invoiced| invoiced.lines.binary_search(&number).is_ok());
-    let changes = to_companies.map(|invoiced| invoiced.updated_at);
-    invoices.map(|invoiced| invoiced.updated_at).chain(changes).fold(line.posted_at, Timestamp::max)
+    let has_line = |lines: &[u32]| lines.binary_search(&number).is_ok();
+    let billing = &reservation.billing;
+    let to_guests = billing.invoices.iter().filter(|one| has_line(&one.lines)).map(|one| one.updated_at);
+    let to_companies = billing.company_invoices.iter().filter(|one| has_line(&one.lines));
+    to_guests.chain(to_companies.map(|one| one.updated_at)).fold(line.posted_at, Timestamp::max)
 }

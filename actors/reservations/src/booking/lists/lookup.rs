@@ -16,7 +16,7 @@ use protocol::Principal;
 
 use super::of_guest;
 use crate::booking::indexes::{BY_NUMBER, BY_REFERENCE};
-use crate::booking::visible::reservation;
+use crate::booking::visible::find_in_view;
 use crate::frame::access;
 use crate::guests::search_terms;
 use crate::guests::search_terms::{DETAIL, NAME, SORTED, Term};
@@ -64,12 +64,13 @@ fn list_guests(view: &View<'_>, caller: &Principal, request: &ListGuests) -> Res
     let mut reservations = Vec::new();
     if request.with_reservations {
         let are_new = request.after.is_none() || at.is_some_and(|at| at.guest == GuestId(0));
-        let named = named.into_iter().map(|(found, _)| found).filter(|_| are_new);
+        let named = named.into_iter().map(|(reservation, _)| reservation).filter(|_| are_new);
         let current = items.iter().flat_map(|record| of_guest::current(view, record.id, today));
         let options =
             if request.after.is_none() { options_with(view, own, &words_of(text)) } else { Vec::new() };
         let mut seen = BTreeSet::new();
-        reservations.extend(named.chain(options).chain(current).filter(|found| seen.insert(found.id)));
+        reservations
+            .extend(named.chain(options).chain(current).filter(|reservation| seen.insert(reservation.id)));
     }
     Ok(GuestPage { items, next, reservations })
 }
@@ -132,14 +133,14 @@ fn search(
         let is_named = row.1 == NAMED;
         let guest = row.3;
         if is_named || (!named.contains(&guest) && required.iter().all(|guests| guests.contains(&guest))) {
-            let found =
+            let record =
                 view.get(&GUESTS, &(own, guest)).filter(|record| is_named || is_listed_at(record, &row));
-            if (reads >= READS_MAX && !items.is_empty()) || (found.is_some() && items.len() == limit) {
+            if (reads >= READS_MAX && !items.is_empty()) || (record.is_some() && items.len() == limit) {
                 is_cut = true;
                 break;
             }
             reads += 1;
-            items.extend(found);
+            items.extend(record);
         }
         last = Some(row);
     }
@@ -150,18 +151,18 @@ fn search(
 /// Splits a search text into words, longest first, because those tend to be the rarest.
 fn words_of(mut text: &str) -> Vec<Word> {
     if text.is_empty() {
-        return vec![Word::of([(SORTED, String::new())])];
+        return vec![Word::new([(SORTED, String::new())])];
     }
     match text.rsplit_once('@') {
-        Some(("", domain)) => return vec![Word::of([search_terms::of_domain(domain)])],
+        Some(("", domain)) => return vec![Word::new([search_terms::of_domain(domain)])],
         Some((_, domain)) if domain.contains('.') => {
-            return vec![Word::of([search_terms::of_email(AddressHash::of(text))])];
+            return vec![Word::new([search_terms::of_email(AddressHash::of(text))])];
         }
         Some((mailbox, _)) => text = mailbox,
         None => {}
     }
     if let Some(number) = phone::parse(text) {
-        return vec![Word::of(number_terms(&number))];
+        return vec![Word::new(number_terms(&number))];
     }
     let is_number = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
     if is_number(text) && text.len() < DIGITS_MIN {
@@ -172,7 +173,9 @@ fn words_of(mut text: &str) -> Vec<Word> {
     let word = |spellings: [String; 3]| {
         let is_phone = is_number(&spellings[0]) && spellings[0].len() >= DIGITS_MIN;
         let numbers = if is_phone { number_terms(&spellings[0]) } else { Vec::new() };
-        Word::of(spellings.into_iter().flat_map(|text| [(NAME, text.clone()), (DETAIL, text)]).chain(numbers))
+        Word::new(
+            spellings.into_iter().flat_map(|text| [(NAME, text.clone()), (DETAIL, text)]).chain(numbers),
+        )
     };
     typed.into_iter().map(word).collect()
 }
@@ -187,7 +190,7 @@ fn number_terms(number: &str) -> Vec<Term> {
 }
 
 impl Word {
-    fn of(terms: impl IntoIterator<Item = Term>) -> Self {
+    fn new(terms: impl IntoIterator<Item = Term>) -> Self {
         let mut terms: Vec<_> = terms.into_iter().collect();
         terms.sort();
         terms.dedup_by(|next, kept| next.0 == kept.0 && next.1.starts_with(kept.1.as_str()));
@@ -237,15 +240,15 @@ fn named_reservations(
     for reference in BTreeSet::from([text.to_owned(), text.to_ascii_uppercase()]) {
         let prefix = (owner, short_hash(&reference));
         let from = (owner, prefix.1, rank, last);
-        let found = view.scan_after(&BY_REFERENCE, &prefix, &from, false).take(NAMED_MAX + 1);
-        rows.extend(found.map(|((_, _, rank, id), ())| (rank, id)));
+        let referenced = view.scan_after(&BY_REFERENCE, &prefix, &from, false).take(NAMED_MAX + 1);
+        rows.extend(referenced.map(|((_, _, rank, id), ())| (rank, id)));
     }
     ids.extend(rows.iter().take(NAMED_MAX).map(|(_, id)| (*id, None)));
     let end = rows.iter().nth(NAMED_MAX - 1).filter(|_| rows.len() > NAMED_MAX);
     let read = |(id, stay): (ReservationId, Option<u16>)| {
-        let found = reservation(view, id).filter(|found| found.hotel == own)?;
-        let guest = stay.and_then(|stay| found.stay(stay)?.guest_id).or(found.booker.guest_id);
-        Some((found, guest))
+        let reservation = find_in_view(view, id).filter(|reservation| reservation.hotel == own)?;
+        let guest = stay.and_then(|stay| reservation.stay(stay)?.guest_id).or(reservation.booker.guest_id);
+        Some((reservation, guest))
     };
     (ids.into_iter().filter_map(read).collect(), end.map(|(rank, id)| format!("{rank}-{id}")))
 }
@@ -260,7 +263,7 @@ fn in_room(view: &View<'_>, own: HotelId, text: &str, today: Date) -> Vec<(Reser
         view.scan(&OCCUPIED_ROOMS, &(room,)).map(|((_, id, stay, _), ())| (id, stay)).collect();
     // A stay with a room move has a row for each of its rooms.
     let is_there = |(id, stay): &(ReservationId, u16)| {
-        reservation(view, *id).and_then(|found| found.stay(*stay)?.room_on(today)) == Some(room)
+        find_in_view(view, *id).and_then(|reservation| reservation.stay(*stay)?.room_on(today)) == Some(room)
     };
     stays.into_iter().filter(is_there).map(|(id, stay)| (id, Some(stay))).collect()
 }

@@ -10,7 +10,7 @@ use protocol::Principal;
 
 use super::pages::{check_in_of, position_by_check_in};
 use crate::booking::is_active;
-use crate::booking::visible::reservation;
+use crate::booking::visible::find_in_view;
 use crate::frame::access;
 use crate::guests::trees::{GUEST_RESERVATIONS, GUESTS, MERGED_GUESTS};
 use crate::records::reservation_page;
@@ -48,9 +48,9 @@ pub(super) fn current(view: &View<'_>, guest: GuestId, today: Date) -> Vec<Reser
     let start = (guest, today, ReservationId(0));
     let read = |is_past: bool, count: usize| {
         let rows = view.scan_after(&GUEST_RESERVATIONS, &(guest,), &start, is_past).take(count);
-        rows.filter_map(|((.., id), ())| reservation(view, id)).collect::<Vec<_>>()
+        rows.filter_map(|((.., id), ())| find_in_view(view, id)).collect::<Vec<_>>()
     };
     // Guests can stay past their check-out date.
-    let overstayed = read(true, 1).into_iter().filter(|found| found.status() == Status::CheckedIn);
+    let overstayed = read(true, 1).into_iter().filter(|past| past.status() == Status::CheckedIn);
     overstayed.chain(read(false, COMING_MAX).into_iter().filter(is_active)).collect()
 }

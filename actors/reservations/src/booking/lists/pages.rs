@@ -10,7 +10,7 @@ use protocol::{Principal, Timestamp};
 
 use super::booking_index::{BY_CHECK_IN, Sublist};
 use crate::booking::indexes::{BOOKING_LIST, BY_OWNER, BY_REFERENCE, CHANGED};
-use crate::booking::visible::reservation;
+use crate::booking::visible::find_in_view;
 use crate::frame::access;
 use crate::records::indexes::BY_CHANGE;
 use crate::records::short_hash;
@@ -53,7 +53,7 @@ fn by_owner(view: &View<'_>, caller: &Principal, request: &ListReservations) -> 
         let after = (prefix.0, prefix.1, after.rank, after.reservation);
         let rows = view.scan_after(&BY_REFERENCE, &prefix, &after, false);
         let positions = rows.map(|((_, _, rank, id), ())| position(rank, id));
-        return page(view, positions, request, |_, found| is_owned(found));
+        return page(view, positions, request, |_, reservation| is_owned(reservation));
     }
     // With `updated_since`, the latest change comes first. A reservation that was made at 10:00 and never changed is found at 10:00
     // under its status, so a new hold needs no second entry. If it changed at 11:00, it is found there under `CHANGED`, and skipped at
@@ -69,8 +69,8 @@ fn by_owner(view: &View<'_>, caller: &Principal, request: &ListReservations) -> 
             .filter(move |(_, check_in)| matches_dates(*check_in, request))
             .map(|((_, _, rank, reservation), _)| Position { rank, reservation })
     }));
-    page(view, positions, request, |at, found| {
-        is_owned(found) && (since.is_none() || at.rank == crate::records::rank(found.updated_at))
+    page(view, positions, request, |at, reservation| {
+        is_owned(reservation) && (since.is_none() || at.rank == crate::records::rank(reservation.updated_at))
     })
 }
 
@@ -136,7 +136,7 @@ pub(super) fn filtered_page(
     is_listed: impl Fn(Position, &Reservation) -> bool,
 ) -> ReservationPage {
     let items: Vec<_> = positions
-        .filter_map(|position| Some((position, reservation(view, position.reservation)?)))
+        .filter_map(|position| Some((position, find_in_view(view, position.reservation)?)))
         .filter(|(position, reservation)| is_listed(*position, reservation))
         .take(limit)
         .collect();

@@ -45,7 +45,8 @@ fn get_ari(view: &View<'_>, caller: &Principal, request: &GetAri) -> Result<Ari,
             rates.price(plan, night, RoomUse { party, nights: 0, promotion: None })
         };
         let amounts: Vec<_> = (1..=room_type.sleeps).map(amount).collect();
-        let mut restrictions = restrictions(Some(plan.id), night).and(of_rules(plan, night, window.today));
+        let mut restrictions =
+            restrictions(Some(plan.id), night).and(rule_restrictions(plan, night, window.today));
         restrictions.closed |= amounts.iter().all(Option::is_none);
         AriRate { restrictions, amounts }
     };
@@ -67,7 +68,7 @@ fn get_ari(view: &View<'_>, caller: &Principal, request: &GetAri) -> Result<Ari,
 /// The restrictions that follow from a rate plan's rules. Nights before its advance-purchase window are
 /// closed. Nights after it are only closed to arrival, because a stay that begins within the window can end
 /// after it.
-fn of_rules(plan: &RatePlan, day: Date, today: Date) -> DayRestrictions {
+fn rule_restrictions(plan: &RatePlan, day: Date, today: Date) -> DayRestrictions {
     plan.rules.on(day).and(DayRestrictions {
         closed: day < today.plus_days(plan.rules.advance_days_min.into()),
         closed_to_arrival: !plan.rules.is_in_window(day, today),
@@ -78,12 +79,12 @@ fn of_rules(plan: &RatePlan, day: Date, today: Date) -> DayRestrictions {
 fn inexpressible(hotel: &Hotel, room_type: &RoomType, plan: &RatePlan) -> Vec<InexpressibleRule> {
     let bases = std::iter::successors(Some(plan), |plan| room_type.rate_plan(plan.rules.derived_from?.base));
     let has_child_amounts = bases.take(DERIVATIONS_MAX + 1).any(|plan| !plan.rules.child_amounts.is_empty());
-    let found = [
+    let rules = [
         (!plan.rules.stay_discounts.is_empty(), InexpressibleRule::StayDiscounts),
         (has_child_amounts, InexpressibleRule::ChildAmounts),
         (hotel.night_taxes().any(|tax| !tax.included), InexpressibleRule::AddedTaxes),
         (!hotel.tourist_taxes.is_empty(), InexpressibleRule::TouristTaxes),
         (hotel.compulsory_charges(&room_type.name).next().is_some(), InexpressibleRule::CompulsoryCharges),
     ];
-    found.into_iter().filter_map(|(applies, rule)| applies.then_some(rule)).collect()
+    rules.into_iter().filter_map(|(applies, rule)| applies.then_some(rule)).collect()
 }

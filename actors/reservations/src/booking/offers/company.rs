@@ -27,8 +27,8 @@ pub(super) struct CompanyTerms {
 }
 
 impl CompanyTerms {
-    /// `code` is the entered code in upper case, and `found` is the reservation being changed.
-    pub fn of(
+    /// `code` is the entered code in upper case, and `reservation` is the reservation being changed.
+    pub fn new(
         view: &View<'_>,
         caller: &Principal,
         request: &GetOffers,
@@ -43,7 +43,7 @@ impl CompanyTerms {
             let block = reservation.origin.block.and_then(|id| view.get(&BLOCKS, &id));
             let is_exempt = access::is_desk(caller, hotel)
                 || block.is_some_and(|block| pick_up::may_grow(&block, reservation));
-            return Ok(Self::of_change(reservation, company, is_exempt));
+            return Ok(Self::for_change(reservation, company, is_exempt));
         }
         let by_code =
             (!code.is_empty()).then(|| view.get(&COMPANY_CODES, &(hotel, code.to_owned()))).flatten();
@@ -66,7 +66,7 @@ impl CompanyTerms {
     }
 
     /// A booking keeps its rate plans, even if its company no longer has access to them.
-    fn of_change(reservation: &Reservation, company: Option<Company>, is_exempt: bool) -> Self {
+    fn for_change(reservation: &Reservation, company: Option<Company>, is_exempt: bool) -> Self {
         let routing = reservation.folio.routing;
         let may_charge =
             is_exempt || company.as_ref().is_some_and(|company| company.details.code_bills_account);

@@ -37,7 +37,7 @@ pub(super) fn cheapest(
             rate_plans: &stock.room_type.rate_plans,
         })
         .collect();
-    let found = combination::cheapest(
+    let cheapest = combination::cheapest(
         (guests, children),
         rooms,
         &room_types,
@@ -46,10 +46,10 @@ pub(super) fn cheapest(
     )?;
     let hotel = sale.shop.hotel;
     let added_taxes = hotel.night_taxes().filter(|tax| !tax.included).count();
-    if !combination::is_offered(&found, equal, added_taxes, hotel.currency) {
+    if !combination::is_offered(&cheapest, equal, added_taxes, hotel.currency) {
         return None;
     }
-    let offers = found.rooms.iter().map(|(index, party)| offer(*index, party)).collect::<Option<_>>()?;
+    let offers = cheapest.rooms.iter().map(|(index, party)| offer(*index, party)).collect::<Option<_>>()?;
     together(sale.shop, offers, Quote::combine).ok()?
 }
 

@@ -27,13 +27,13 @@ pub(crate) fn get_offers(
     caller: &Principal,
     request: &GetOffers,
 ) -> Result<Offers, Refusal> {
-    let found = request.change_of.map(|id| super::visible::visible(view, caller, id)).transpose()?;
-    if found.as_ref().is_some_and(|found| found.hotel != request.hotel) {
+    let reservation = request.change_of.map(|id| super::visible::visible(view, caller, id)).transpose()?;
+    if reservation.as_ref().is_some_and(|changed| changed.hotel != request.hotel) {
         return Err(Refusal::NoSuchReservation);
     }
     check_party(request.guests, request.rooms).map_err(|error| Refusal::Invalid(error.into()))?;
     let hotel = &crate::hotel::queries::hotel(view, request.hotel)?.hotel;
-    let hotel = &*hotel.after_nights(found.as_ref().map_or(0, |found| found.origin.nights_before));
+    let hotel = &*hotel.after_nights(reservation.as_ref().map_or(0, |changed| changed.origin.nights_before));
     if !hotel.active {
         return Err(Refusal::Inactive);
     }
@@ -41,17 +41,17 @@ pub(crate) fn get_offers(
     let time_zone = zone::named(&hotel.time_zone);
     let horizon_days = view.get(&SETTINGS, &0).unwrap_or_default().horizon_days;
     let is_staff = access::is_desk(caller, hotel.id);
-    let is_new_by_staff = is_staff && found.is_none();
+    let is_new_by_staff = is_staff && reservation.is_none();
     let window = BookingWindow::new(&time_zone, hotel.times, now, horizon_days, is_staff)
         .with_late_entries(is_new_by_staff);
     let today = hotel.times.business_date(&time_zone, now);
-    let pick_up = block::PickUp::of_request(view, caller, hotel, request, found.as_ref())?;
+    let pick_up = block::PickUp::of_request(view, caller, hotel, request, reservation.as_ref())?;
     let typed = request.promo_code.as_deref().unwrap_or_default().trim().to_uppercase();
-    let company = company::CompanyTerms::of(view, caller, request, &typed, found.as_ref())?;
+    let company = company::CompanyTerms::new(view, caller, request, &typed, reservation.as_ref())?;
     let is_promotion = company.code.is_none() && !pick_up.as_ref().is_some_and(|block| block.is_by_code);
     let promo_code = request.promo_code.as_deref().filter(|_| is_promotion);
     let code = if is_promotion { &typed } else { "" };
-    super::sale::promotions::require_valid(view, hotel, code, found.as_ref(), window.today)?;
+    super::sale::promotions::require_valid(view, hotel, code, reservation.as_ref(), window.today)?;
     let shop = Shop {
         view,
         caller,
@@ -67,20 +67,21 @@ pub(crate) fn get_offers(
         is_overridden: (request.overrides_restrictions || request.includes_sold_out) && is_new_by_staff,
         includes_sold_out: request.includes_sold_out && is_new_by_staff,
     };
-    let found = found.map(|found| split::for_change(found, request.changed_room)).transpose()?;
-    let mut offers = match &found {
+    let reservation =
+        reservation.map(|reservation| split::for_change(reservation, request.changed_room)).transpose()?;
+    let mut offers = match &reservation {
         None if request.chosen_rooms.is_empty() => for_new_booking(&shop, request)?,
         None => different_rooms::chosen(&shop, &request.chosen_rooms)?.into_iter().collect(),
-        Some(found) if found.parts.len() == 1 => for_change(&shop, request, found)?,
-        Some(found) => different_rooms::for_change(&shop, request, found)?,
+        Some(reservation) if reservation.parts.len() == 1 => for_change(&shop, request, reservation)?,
+        Some(reservation) => different_rooms::for_change(&shop, request, reservation)?,
     };
-    let found = found.filter(|found| found.currency == hotel.currency);
-    let booked = found.as_ref().map(Reservation::as_quote);
+    let reservation = reservation.filter(|reservation| reservation.currency == hotel.currency);
+    let booked = reservation.as_ref().map(Reservation::as_quote);
     for Offer { quote, .. } in &mut offers {
         let chosen = request.extras.as_deref();
         quote.changed_room = request.changed_room.filter(|_| request.change_of.is_some());
-        if let Some(found) = &found {
-            *quote = quote.clone().with_charges_of(found, hotel);
+        if let Some(reservation) = &reservation {
+            *quote = quote.clone().with_charges_of(reservation, hotel);
         }
         match &booked {
             Some(booked) => quote.change_extras(booked, &hotel.extras, chosen),

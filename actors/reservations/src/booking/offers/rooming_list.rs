@@ -28,7 +28,8 @@ fn price(
     }
     let hotel = hotels::hotel(view, hotel)?.hotel;
     let booked = queries::live_pick_ups(view, block.id);
-    let booked = booked.iter().map(|found| (found.booker.guest.name.to_lowercase(), found.dates())).collect();
+    let booked =
+        booked.iter().map(|pick_up| (pick_up.booker.guest.name.to_lowercase(), pick_up.dates())).collect();
     let today = hotels::business_date(view, &hotel);
     let mut list =
         List { view, caller, hotel, today, pick_up: PickUp::new(block), booked, taken: RoomNights::new() };

@@ -49,7 +49,7 @@ pub(super) struct Shop<'a> {
 /// The rooms being changed in an existing reservation.
 pub(super) struct Own<'a> {
     /// The reservation, reduced to their part by [`Reservation::only`].
-    found: Cow<'a, Reservation>,
+    booked: Cow<'a, Reservation>,
     /// The rooms that count as free.
     pub taken: RoomNights,
     by_guest: bool,
@@ -60,7 +60,7 @@ impl<'a> Own<'a> {
     pub fn new(shop: &Shop<'_>, reservation: &'a Reservation, part: &BookedPart) -> Self {
         let by_guest = cancelled_by(shop.caller, reservation, None).is_ok_and(|by| by != CancelledBy::Hotel);
         Self {
-            found: reservation.only(part),
+            booked: reservation.only(part),
             taken: room_nights::of_reservation(reservation).taken,
             by_guest,
         }
@@ -99,30 +99,32 @@ impl<'a> Sale<'a> {
         let Shop { hotel, window, today, now, ref time_zone, .. } = *shop;
         match own {
             None => window.check(stay)?,
-            Some(own) => dates::check(&own.found, stay, window)?,
+            Some(own) => dates::check(&own.booked, stay, window)?,
         }
         let find = |code: &str| {
-            Promotion::find(&hotel.promotions, code, zone::today(time_zone, own?.found.created_at()))
+            Promotion::find(&hotel.promotions, code, zone::today(time_zone, own?.booked.created_at()))
         };
-        let booked = own.and_then(|own| find(own.found.promo_code()?));
-        let (promotion, promo_code) = promotion(hotel, shop.promo_code, stay, own, booked, window.today)?;
-        let has_fee = own.is_some_and(|own| own.found.was_confirmed() && !own.found.policy().is_free_at(now));
+        let booked_promotion = own.and_then(|own| find(own.booked.promo_code()?));
+        let (promotion, promo_code) =
+            promotion(hotel, shop.promo_code, stay, own, booked_promotion, window.today)?;
+        let has_fee =
+            own.is_some_and(|own| own.booked.was_confirmed() && !own.booked.policy().is_free_at(now));
         let booked_discounts =
-            own.and_then(|own| discounts::after_change(&own.found, stay, has_fee, own.by_guest));
+            own.and_then(|own| discounts::after_change(&own.booked, stay, has_fee, own.by_guest));
         let after = Discounts::new(stay, promotion, booked_discounts.as_ref(), find);
         let before = own.map_or(after, |own| {
-            let record = discounts::before_change(&own.found, has_fee);
-            Discounts::new(own.found.dates(), booked, record.as_ref(), find)
+            let record = discounts::before_change(&own.booked, has_fee);
+            Discounts::new(own.booked.dates(), booked_promotion, record.as_ref(), find)
         });
         // Guests who have arrived keep their discounts, as in an early departure.
-        let is_fixed = has_fee && own.is_some_and(|own| own.found.status() == Status::CheckedIn);
+        let is_fixed = has_fee && own.is_some_and(|own| own.booked.status() == Status::CheckedIn);
         // When an overstay is extended, past nights need no availability. This uses the server's clock,
         // because a hotel with a test clock can return to it. Nor do those of a stay that is entered late.
         let first_sold =
             if own.is_some() { hotel.times.business_date(time_zone, shop.view.now()) } else { today };
         let is_sold = |night: &Date| *night >= first_sold;
         let is_late = own.is_none() && stay.check_in() < today;
-        let nights_over = own.map_or(0, |own| kept_nights::count_over(&own.found, stay, today));
+        let nights_over = own.map_or(0, |own| kept_nights::count_over(&own.booked, stay, today));
         let stock = |room_type: &'a RoomType| {
             // The departure day is not a night of the stay, but can be closed to departure.
             let mut calendar = Calendar::of_view(shop.view, room_type.id, stay.check_in(), stay.check_out());
@@ -131,7 +133,7 @@ impl<'a> Sale<'a> {
                 let plans = room_type.rate_plans.iter().map(|plan| plan.id);
                 closed_plans
                     .extend(plans.filter(|plan| calendar.check_restrictions(Some(*plan), stay).is_err()));
-                dates::open_for(&mut calendar, &own.taken, &own.found, stay, today, own.by_guest);
+                dates::open_for(&mut calendar, &own.taken, &own.booked, stay, today, own.by_guest);
             }
             let pick_up = shop.pick_up.as_ref();
             let is_restricted = !shop.is_overridden
@@ -178,14 +180,14 @@ impl<'a> Sale<'a> {
         }
         let today = self.shop.window.today;
         let first_open = self.stay.check_in().plus_days(self.nights_over.into());
-        let own = self.own.filter(|own| own.found.currency == self.shop.hotel.currency);
+        let own = self.own.filter(|own| own.booked.currency == self.shop.hotel.currency);
         let wanted = StayToPrice {
             stay: self.stay,
             parties: distribute(guests, children, rooms),
             discounts: self.discounts,
             today,
             continued: own
-                .map(|own| continued_stays(&own.found.stays, first_open, rooms))
+                .map(|own| continued_stays(&own.booked.stays, first_open, rooms))
                 .unwrap_or_default(),
             agreed: self.agreed,
             block: self.shop.pick_up.as_ref().map(|pick_up| &pick_up.block),
@@ -193,10 +195,10 @@ impl<'a> Sale<'a> {
         let is_waived = |obstacle, plan: &RatePlan| {
             self.shop.is_overridden
                 || self.own.is_some_and(|own| {
-                    dates::is_waived(obstacle, &own.found, plan, (self.stay, rooms), own.by_guest, today)
+                    dates::is_waived(obstacle, &own.booked, plan, (self.stay, rooms), own.by_guest, today)
                 })
         };
-        let adds_rooms = self.own.is_some_and(|own| dates::adds_rooms(&own.found, rooms, own.by_guest));
+        let adds_rooms = self.own.is_some_and(|own| dates::adds_rooms(&own.booked, rooms, own.by_guest));
         let is_closed = |plan: RatePlanId| {
             (adds_rooms && stock.closed_plans.contains(&plan))
                 || stock.calendar.check_restrictions(Some(plan), self.stay).is_err()
@@ -269,21 +271,21 @@ impl<'a> Sale<'a> {
         if let Some(pick_up) = &self.shop.pick_up {
             pick_up.mark(&mut quote);
         }
-        let Some(Own { found, by_guest, .. }) = self.own else {
+        let Some(Own { booked, by_guest, .. }) = self.own else {
             return Some(quote.with_compulsory_charges(self.shop.hotel));
         };
-        quote.part_number = found.parts[0].number;
-        terms::keep_terms(&mut quote, found, !by_guest, self.shop.now);
-        if found.was_confirmed() && found.currency == quote.currency {
+        quote.part_number = booked.parts[0].number;
+        terms::keep_terms(&mut quote, booked, !by_guest, self.shop.now);
+        if booked.was_confirmed() && booked.currency == quote.currency {
             // If no night remains, only the booked rate plan is offered.
             let is_last = |night: &Night| night.rate_plan == quote.rate_plan;
             if u32::from(self.nights_over) == self.stay.length()
-                && !found.nights_on(self.stay.check_out().plus_days(-1)).any(is_last)
+                && !booked.nights_on(self.stay.check_out().plus_days(-1)).any(is_last)
             {
                 return None;
             }
-            kept_nights::keep(&mut quote, found, self.nights_over, self.shop.hotel);
-            terms::keep_fee(&mut quote, found, &found.quote_of(&found.parts[0]), !by_guest, self.shop.now);
+            kept_nights::keep(&mut quote, booked, self.nights_over, self.shop.hotel);
+            terms::keep_fee(&mut quote, booked, &booked.quote_of(&booked.parts[0]), !by_guest, self.shop.now);
         }
         Some(quote)
     }
@@ -300,19 +302,19 @@ fn promotion<'a>(
     booked: Option<&'a Promotion>,
     today: Date,
 ) -> Result<(Option<&'a Promotion>, Option<String>), Refusal> {
-    let booked_code = own.and_then(|own| own.found.promo_code().map(str::to_owned));
+    let booked_code = own.and_then(|own| own.booked.promo_code().map(str::to_owned));
     let typed = typed.map(|code| code.trim().to_uppercase()).filter(|code| !code.is_empty());
-    let found = match typed.filter(|code| Some(code) != booked_code.as_ref()) {
+    let promotion = match typed.filter(|code| Some(code) != booked_code.as_ref()) {
         Some(code) => {
-            let found = Promotion::find(&hotel.promotions, &code, today)
+            let promotion = Promotion::find(&hotel.promotions, &code, today)
                 .ok_or(Refusal::Invalid(InvalidField::UnknownPromoCode))?;
-            if !found.applies_to(stay) {
+            if !promotion.applies_to(stay) {
                 return Err(Refusal::Invalid(InvalidField::PromoCodeForOtherStays));
             }
-            Some(found)
+            Some(promotion)
         }
         None if booked.is_none() => return Ok((None, booked_code)),
         None => booked.filter(|booked| booked.applies_to(stay)),
     };
-    Ok((found, found.map(|found| found.code.clone())))
+    Ok((promotion, promotion.map(|promotion| promotion.code.clone())))
 }

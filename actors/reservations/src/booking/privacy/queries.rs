@@ -108,7 +108,7 @@ fn find_records(view: &View<'_>, request: &FindGuestRecords) -> Vec<FoundGuest> 
         return vec![FoundGuest { record, part: RecordPart::Whole, cause }];
     }
     let (Some(address), account) = (request.address, request.account) else { return Vec::new() };
-    let mut found = Vec::new();
+    let mut guests = Vec::new();
     for record in with_key(view, address.key()) {
         let cause = ErasureCause::Request { hotel: record.hotel, address: Some(address), account };
         let is_erased = |id: ReservationId| {
@@ -122,9 +122,9 @@ fn find_records(view: &View<'_>, request: &FindGuestRecords) -> Vec<FoundGuest> 
         } else {
             continue;
         };
-        found.push(FoundGuest { record, part, cause });
+        guests.push(FoundGuest { record, part, cause });
     }
-    found
+    guests
 }
 
 fn with_key(view: &View<'_>, key: u64) -> Vec<GuestRecord> {

@@ -7,7 +7,7 @@ use crate::booking::trees::{REGISTER, REGISTER_PASSES, RegisterKey, RegisterRow}
 use crate::records::RESERVATIONS;
 
 /// Each entry matches the dates and head count of a stay that takes place, and its hotel has an expiry timer.
-pub(crate) fn entries_follow_their_stays(view: &View<'_>) -> Vec<String> {
+pub(crate) fn entries_match_their_stays(view: &View<'_>) -> Vec<String> {
     let is_right = |own: &RegisterKey, row: &RegisterRow| {
         let Some(reservation) = view.get(&RESERVATIONS, &own.2) else { return false };
         view.has(&REGISTER_PASSES, &own.0)

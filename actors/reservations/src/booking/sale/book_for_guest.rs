@@ -84,9 +84,10 @@ pub(crate) fn book_for_guest(turn: &mut Turn<'_>, request: BookForGuest) -> Resu
         if is_day_use {
             // As for a night, compulsory charges come on top of an agreed price.
             let price = price.saturating_add(agreed_price.map_or(0, |_| quote.extras_total()));
-            day_charge = Some(agreed_price::of_day_use(&mut quote, price, &hotel).map_err(Refusal::Invalid)?);
+            day_charge =
+                Some(agreed_price::day_use_charge(&mut quote, price, &hotel).map_err(Refusal::Invalid)?);
         } else {
-            quote = agreed_price::of_booking(quote, price, &hotel).map_err(Refusal::Invalid)?;
+            quote = agreed_price::with_room_total(quote, price, &hotel).map_err(Refusal::Invalid)?;
         }
     }
     let total = day_charge.as_ref().map_or(quote.total, |charge| charge.amount);

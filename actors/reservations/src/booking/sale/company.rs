@@ -21,7 +21,7 @@ pub(super) struct Agreement {
 impl Agreement {
     /// `None` for a quote without a company. A company's code unlocks its rates, but bills its account only
     /// if the company's settings allow it.
-    pub fn of(turn: &Turn<'_>, quote: &Quote) -> Result<Option<Self>, Refusal> {
+    pub fn from_quote(turn: &Turn<'_>, quote: &Quote) -> Result<Option<Self>, Refusal> {
         if quote.combined.iter().any(|part| (part.company, part.routing) != (quote.company, quote.routing)) {
             return Err(CompanyRefusal::MixedOffers.into());
         }
@@ -30,12 +30,12 @@ impl Agreement {
         if quote.routing != quote.routing.company_pays().routing(company) {
             return Err(Refusal::Invalid(InvalidField::OfferPrices));
         }
-        let found = turn.get(&COMPANIES, &(quote.hotel, company));
+        let stored = turn.get(&COMPANIES, &(quote.hotel, company));
         let is_staff = access::is_desk(turn.caller(), quote.hotel);
         // A block's organiser has agreed to its pick-ups, so the company need not be bookable.
-        let Company { details, .. } = match found {
-            Some(found) if quote.block.is_some() => found,
-            found => companies::bookable(found)
+        let Company { details, .. } = match stored {
+            Some(organiser) if quote.block.is_some() => organiser,
+            stored => companies::bookable(stored)
                 .map_err(|why| if is_staff { why } else { Refusal::OfferExpired })?,
         };
         let may_bill = is_staff || details.code_bills_account || quote.block.is_some();

@@ -31,17 +31,17 @@ pub(super) fn choose(
         for part in quote.parts_mut() {
             let check_in = zone::CheckIn::new(&time_zone, part.stay.check_in(), hotel.times.check_in);
             if let Some(name) = &terms.cancellation_policy {
-                let found = hotel.cancellation_policies.iter().find(|known| known.name == *name);
-                let found = found.ok_or(Refusal::Invalid(InvalidField::UnknownCancellationPolicy))?;
-                part.policy = check_in.policy(&found.cancellation);
+                let policy = hotel.cancellation_policies.iter().find(|known| known.name == *name);
+                let policy = policy.ok_or(Refusal::Invalid(InvalidField::UnknownCancellationPolicy))?;
+                part.policy = check_in.policy(&policy.cancellation);
             }
             if let Some(name) = &terms.payment_terms {
-                let found = hotel.payment_terms.iter().find(|known| known.name == *name);
-                let found = found.ok_or(Refusal::Invalid(InvalidField::UnknownPaymentTerms))?;
+                let chosen = hotel.payment_terms.iter().find(|known| known.name == *name);
+                let chosen = chosen.ok_or(Refusal::Invalid(InvalidField::UnknownPaymentTerms))?;
                 let days_ahead = part.stay.check_in().0.saturating_sub(today.0);
                 let booking =
                     deposit::Booking { hotel, has_bank, is_agreed: true, check_in, days_ahead, now };
-                part.payment = booking.schedule(found.payment);
+                part.payment = booking.schedule(chosen.payment);
             }
         }
     }

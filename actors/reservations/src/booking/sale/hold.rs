@@ -67,7 +67,7 @@ pub(crate) fn hold_for(
     let network = hold_limits::network(turn, quote, *address);
     super::promotions::require_uses(turn, quote, None)?;
     pick_up::check_code(turn, quote)?;
-    let agreement = super::company::Agreement::of(turn, quote)?;
+    let agreement = super::company::Agreement::from_quote(turn, quote)?;
     let mut is_demo = false;
     let mut inventory = Vec::new();
     let mut first_sold = quote.stay.check_in();

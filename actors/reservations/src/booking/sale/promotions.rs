@@ -16,11 +16,11 @@ pub(crate) fn used_by(reservation: &Reservation) -> BTreeSet<&str> {
     }
     let booked = reservation.parts.iter().filter_map(|part| part.promo_code.as_deref());
     booked
-        .chain(reservation.pending_change().into_iter().flat_map(|change| of_quote(&change.quote)))
+        .chain(reservation.pending_change().into_iter().flat_map(|change| codes_in(&change.quote)))
         .collect()
 }
 
-fn of_quote(quote: &Quote) -> impl Iterator<Item = &str> {
+fn codes_in(quote: &Quote) -> impl Iterator<Item = &str> {
     quote.parts().iter().filter_map(|part| part.promo_code.as_deref())
 }
 
@@ -31,7 +31,7 @@ pub(in crate::booking) fn require_uses(
     own: Option<&Reservation>,
 ) -> Result<(), Refusal> {
     let is_counted = |code: &&str| own.is_some_and(|own| used_by(own).contains(code));
-    for code in of_quote(quote).filter(|code| !is_counted(code)) {
+    for code in codes_in(quote).filter(|code| !is_counted(code)) {
         let hotel = frame::hotel(turn, quote.hotel)?;
         let uses = turn.get(&PROMOTION_USES, &(hotel.id, code.to_owned()));
         if hotel.promotions.iter().any(|promotion| promotion.code == code && is_used_up(promotion, uses)) {
@@ -53,10 +53,10 @@ pub(in crate::booking) fn require_valid(
     if code.is_empty() || own.is_some_and(|own| used_by(own).contains(code)) {
         return Ok(());
     }
-    let found = Promotion::find(&hotel.promotions, code, today);
-    let found =
-        found.filter(|found| !is_used_up(found, view.get(&PROMOTION_USES, &(hotel.id, found.code.clone()))));
-    found.map(drop).ok_or(Refusal::Invalid(InvalidField::UnknownPromoCode))
+    let is_valid = Promotion::find(&hotel.promotions, code, today).is_some_and(|promotion| {
+        !is_used_up(promotion, view.get(&PROMOTION_USES, &(hotel.id, promotion.code.clone())))
+    });
+    is_valid.ok_or(Refusal::Invalid(InvalidField::UnknownPromoCode))
 }
 
 fn is_used_up(promotion: &Promotion, uses: Option<u64>) -> bool {

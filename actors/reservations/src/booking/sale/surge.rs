@@ -69,9 +69,9 @@ pub(crate) fn of_hotel(view: &View<'_>, hotel: HotelId, today: Date) -> Vec<Rese
     let Some(since) = view.get(&SURGES, &hotel) else { return Vec::new() };
     let after = (hotel, today, ReservationId(u128::MAX));
     let rows = view.scan_after(&UNPAID, &(hotel,), &after, false).filter(|(_, row)| belongs(row, since));
-    let mut found: Vec<_> = rows.map(|((.., id), row)| (row.created_at, id)).collect();
-    found.sort_unstable();
-    found.into_iter().map(|(_, id)| id).collect()
+    let mut bookings: Vec<_> = rows.map(|((.., id), row)| (row.created_at, id)).collect();
+    bookings.sort_unstable();
+    bookings.into_iter().map(|(_, id)| id).collect()
 }
 
 #[group::handler]

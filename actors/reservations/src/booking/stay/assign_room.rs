@@ -212,7 +212,7 @@ pub(in crate::booking) fn require_free(
     if !closed.is_empty()
         && let Some(reservation) = own.and_then(|(id, _)| find(turn, id))
     {
-        closed = closed.without(&rooms::closures::of_source(turn, room, &reservation.origin.source));
+        closed = closed.without(&rooms::closures::closed_by_source(turn, room, &reservation.origin.source));
     }
     let first = others
         .iter()

@@ -20,10 +20,10 @@ use crate::frame::zone;
 use crate::inventory::room_nights;
 
 pub(crate) fn check_out(turn: &mut Turn<'_>, request: &CheckOut) -> Result<Reservation, Refusal> {
-    let (found, hours) = open_with_hours(turn, request)?;
-    let before = room_nights::booked(&found);
-    let departure = found.departure();
-    let reservation = checked_out(found, request, &hours)?;
+    let (stored, hours) = open_with_hours(turn, request)?;
+    let before = room_nights::booked(&stored);
+    let departure = stored.departure();
+    let reservation = checked_out(stored, request, &hours)?;
     // No writes above this line, no refusals below it.
     room_nights::exchange(turn, &reservation, &before, &room_nights::booked(&reservation), hours.now);
     schedule_refund_and_review(turn, &reservation, departure);

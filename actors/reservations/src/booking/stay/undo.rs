@@ -116,11 +116,11 @@ pub(in crate::booking) fn undo_no_show(
 /// The settlements of these stays, each with those that share it, the latest first.
 fn settlements(reservation: &Reservation, stays: &[u16]) -> Vec<(Settlement, Vec<u16>)> {
     let returning = reservation.stays.iter().filter(|stay| stays.contains(&stay.number));
-    let mut found: BTreeMap<_, (Settlement, Vec<u16>)> = BTreeMap::new();
+    let mut latest_first: BTreeMap<_, (Settlement, Vec<u16>)> = BTreeMap::new();
     for (stay, settlement) in returning.filter_map(|stay| Some((stay.number, stay.state.settlement()?))) {
-        found.entry(Reverse(settlement.lines_before)).or_insert((settlement, Vec::new())).1.push(stay);
+        latest_first.entry(Reverse(settlement.lines_before)).or_insert((settlement, Vec::new())).1.push(stay);
     }
-    found.into_values().collect()
+    latest_first.into_values().collect()
 }
 
 /// Whether a stay was in house before its check-out. An import brings such stays without the event.

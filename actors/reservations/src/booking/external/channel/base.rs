@@ -6,7 +6,7 @@ use protocol::codec;
 
 /// The reservation's portal record. If it has none, the portal is assumed to have the reservation's current
 /// state.
-pub(crate) fn of(reservation: &Reservation) -> PortalRecord {
+pub(crate) fn record(reservation: &Reservation) -> PortalRecord {
     if let Some(record) = reservation.origin.portal.as_deref() {
         return record.clone();
     }
@@ -54,7 +54,7 @@ pub(super) fn stay(reservation: &Reservation, stay: &Stay) -> PortalStay {
 
 /// Prepares a reservation that was entered by hand for the first message of its portal, which has the `wanted` rooms.
 pub(super) fn adopt(reservation: &mut Reservation, channel: &str, wanted: &[&PortalStay]) {
-    let mut record = of(reservation);
+    let mut record = record(reservation);
     // Staff may have added a room because the portal has. It must not be booked a second time.
     for index in 0..reservation.stays.len() {
         let own = stay(reservation, &reservation.stays[index]);

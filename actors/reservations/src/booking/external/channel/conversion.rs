@@ -113,11 +113,11 @@ fn keep_places(parts: &mut [Part], mut bases: Vec<Vec<PortalStay>>) {
                 (base.room_type, base.dates) == (wanted.stay.room_type, wanted.stay.dates)
             };
             let mut places = std::iter::once(own).chain(used..bases.len());
-            let found = places.find_map(|place| Some((place, bases.get(place)?.iter().position(is_it)?)));
-            if let Some((place, nth)) = found {
+            let known = places.find_map(|place| Some((place, bases.get(place)?.iter().position(is_it)?)));
+            if let Some((place, nth)) = known {
                 bases[place].remove(nth);
             }
-            parts[found.map_or(own, |(place, _)| place)].stays.push(wanted);
+            parts[known.map_or(own, |(place, _)| place)].stays.push(wanted);
         }
     }
 }
@@ -286,19 +286,19 @@ impl Revision<'_> {
             room.nightly.iter_mut().for_each(|price| *price = (*price - each).max(0));
             room.total -= stated;
             let untaxed = with_tourist_tax(hotel.clone(), ChannelTouristTax::RemittedByChannel);
-            let mut quote = quote::of_stay(&room, &untaxed, &self.recorder.zone)?;
+            let mut quote = quote::price_stay(&room, &untaxed, &self.recorder.zone)?;
             quote.taxes.push(TaxAmount { amount: stated, ..tourist_tax(hotel, people) });
             quote.total += stated;
             quote
         } else if (1..per_person).contains(&room.total) {
             // The total is too small to include the tourist taxes, so they are payable at the hotel.
             let taxed_at_hotel = with_tourist_tax(hotel.clone(), ChannelTouristTax::AtHotel);
-            quote::of_stay(&room, &taxed_at_hotel, &self.recorder.zone)?
+            quote::price_stay(&room, &taxed_at_hotel, &self.recorder.zone)?
         } else {
             // Tourist taxes do not depend on the price, so they are deducted before the total is split.
             let each = per_person / i64::from(stay.dates.length());
             room.nightly.iter_mut().for_each(|price| *price = (*price - each).max(0));
-            quote::of_stay(&room, hotel, &self.recorder.zone)?
+            quote::price_stay(&room, hotel, &self.recorder.zone)?
         };
         stay.prices.clone_from(&quote.nightly);
         Ok(quote)

@@ -25,7 +25,7 @@ pub(crate) fn complete(
     };
     let id = reservation.id;
     let desk = base::stay(&reservation, stay);
-    let mut record = base::of(&reservation);
+    let mut record = base::record(&reservation);
     let request = ApplyChannelBooking {
         hotel: hotel.id,
         message: ChannelMessageId(0),

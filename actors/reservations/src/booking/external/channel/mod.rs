@@ -43,7 +43,7 @@ fn get(view: &View<'_>, caller: &Principal, request: &GetChannelReservation) -> 
     }
     view.get(&BY_EXTERNAL_ID, &(request.hotel, booking_key(&request.channel, &request.id)))
         .and_then(|id| view.get(&RESERVATIONS, &id))
-        .filter(|found| reads_all || owner(found).is_some_and(|owner| owner.is(caller.effective_subject())))
+        .filter(|stored| reads_all || owner(stored).is_some_and(|owner| owner.is(caller.effective_subject())))
         .ok_or(Refusal::NoSuchReservation)
 }
 
@@ -93,12 +93,12 @@ impl<'a> Revision<'a> {
         let ApplyChannelBooking { hotel, origin, booking, .. } = self.request;
         // A plain numeric suffix is ambiguous: `4001/2` can be another booking.
         let id_of = |nth| if nth == 1 { booking.id.clone() } else { format!("{}/part-{nth}", booking.id) };
-        let stored = |id: &str| find_by_key(turn, (*hotel, booking_key(&booking.channel, id)));
-        let mut known: Vec<_> = (1..=RESERVATIONS_MAX).map(id_of).map(|id| (stored(&id), id)).collect();
+        let find = |id: &str| find_by_key(turn, (*hotel, booking_key(&booking.channel, id)));
+        let mut known: Vec<_> = (1..=RESERVATIONS_MAX).map(id_of).map(|id| (find(&id), id)).collect();
         if !self.recognise(turn, &mut known) {
             return;
         }
-        let existing = || known.iter().filter_map(|(found, _)| found.as_ref());
+        let existing = || known.iter().filter_map(|(stored, _)| stored.as_ref());
         if let Some(other) = existing().filter_map(owner).find(|owner| !origin.may_revise(owner)) {
             self.outcome.owner = Some(other.clone());
             return;
@@ -129,9 +129,10 @@ impl<'a> Revision<'a> {
                 return;
             }
         }
-        let bases = known.iter().map(|(stored, _)| stored.as_ref().map(base::of).unwrap_or_default().stays);
+        let bases =
+            known.iter().map(|(stored, _)| stored.as_ref().map(base::record).unwrap_or_default().stays);
         let Some(mut parts) = self.parts(first.is_some(), bases.collect()) else { return };
-        if first.is_some_and(|found| self.declines(found)) {
+        if first.is_some_and(|first| self.declines(first)) {
             for part in &mut parts {
                 (part.fee, part.collected) = (None, None);
             }
@@ -139,11 +140,11 @@ impl<'a> Revision<'a> {
         if booking.status == ChannelStatus::Requested {
             return self.hold(parts, &existing().collect::<Vec<_>>());
         }
-        for ((found, id), part) in known.into_iter().zip(parts) {
-            let result = match found.or_else(|| self.unnumbered(turn, &part)) {
-                Some(found) => {
-                    let found = self.take_back_no_show(turn, found);
-                    self.revise(turn, found, id, part)
+        for ((stored, id), part) in known.into_iter().zip(parts) {
+            let result = match stored.or_else(|| self.unnumbered(turn, &part)) {
+                Some(stored) => {
+                    let reservation = self.take_back_no_show(turn, stored);
+                    self.revise(turn, reservation, id, part)
                 }
                 None => self.create(turn, id, part),
             };

@@ -27,12 +27,12 @@ impl Revision<'_> {
     pub(super) fn recognise(&mut self, turn: &Turn<'_>, known: &mut [(Option<Reservation>, String)]) -> bool {
         let request = self.request;
         let booking = &request.booking;
-        let mut existing = known.iter().filter_map(|(found, _)| found.as_ref());
+        let mut existing = known.iter().filter_map(|(stored, _)| stored.as_ref());
         if booking.is_history {
             // The money of an imported stay that is over was settled in the former system.
-            let is_ours = existing.any(|found| {
-                !matches!(found.origin.source, Source::Import { .. })
-                    || found.dates().check_out() >= self.recorder.posting.today
+            let is_ours = existing.any(|stored| {
+                !matches!(stored.origin.source, Source::Import { .. })
+                    || stored.dates().check_out() >= self.recorder.posting.today
             });
             if !is_ours {
                 (self.outcome.owner, self.outcome.is_old) = (Some(request.origin.clone()), true);

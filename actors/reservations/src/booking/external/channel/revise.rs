@@ -40,7 +40,7 @@ impl Revision<'_> {
             base::adopt(&mut reservation, &message.channel, &wanted);
         }
         let before = reservation.clone();
-        let mut record = base::of(&before);
+        let mut record = base::record(&before);
         let was_cancelled = before.status() == Status::Cancelled || record.stays.is_empty();
         let stated = (part.price(), part.collected);
         let is_confirmed = message.status == ChannelStatus::Confirmed;

@@ -29,8 +29,8 @@ pub(super) fn decided(
     // The connection infers a fee from the price that remains, whereas a client states it.
     if request.origin == Origin::Connection
         && let Some(fee) = request.booking.cancellation_fee
-        && let Some(found) = find_by_key(turn, key)
-        && exceeds_price(fee, &found)
+        && let Some(reservation) = find_by_key(turn, key)
+        && exceeds_price(fee, &reservation)
     {
         request.booking.doubt_fee(request.decisions.acceptance.as_deref_mut());
     }
@@ -38,9 +38,9 @@ pub(super) fn decided(
         request.booking.accept(acceptance);
     }
     if request.booking.status == ChannelStatus::NoShow {
-        let was_due = find_by_key(turn, key).is_some_and(|found| {
-            let today = Posting::at(turn, &found, clock::now(turn, found.hotel)).today;
-            found.status() != Status::Cancelled && found.dates().check_in() <= today
+        let was_due = find_by_key(turn, key).is_some_and(|reservation| {
+            let today = Posting::at(turn, &reservation, clock::now(turn, reservation.hotel)).today;
+            reservation.status() != Status::Cancelled && reservation.dates().check_in() <= today
         });
         if !was_due {
             request.booking.status = ChannelStatus::Cancelled;
@@ -77,8 +77,8 @@ impl Revision<'_> {
             return self.outcome.problems.clear();
         }
         let mut taken = BTreeMap::<_, u32>::new();
-        let active = existing.iter().filter(|found| found.status().takes_rooms());
-        for night in active.flat_map(|found| &found.stays).flat_map(Stay::kept_nights) {
+        let active = existing.iter().filter(|reservation| reservation.status().takes_rooms());
+        for night in active.flat_map(|reservation| &reservation.stays).flat_map(Stay::kept_nights) {
             *taken.entry((night.room_type, night.date)).or_default() += 1;
         }
         for mut wanted in parts.into_iter().flat_map(|part| part.stays).filter(|wanted| wanted.is_mapped) {
