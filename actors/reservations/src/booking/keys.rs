@@ -19,7 +19,7 @@ use crate::hotel::mail_limits::Wording;
 use crate::records::RESERVATIONS;
 use crate::{Effect, Occasion, Recipient, Turn, frame};
 
-/// Whether the hotel has the guest's money, or somebody who answers for the stay. It does not matter who has entered the booking:
+/// Whether the stay is paid, or guaranteed by a card, a portal or a company. It does not matter who has entered the booking:
 /// anybody can phone, send an enquiry, or book at a portal without paying.
 fn is_secured(reservation: &Reservation) -> bool {
     // Rooms below the smallest charge are free: nothing is due for them, and no card or company would pay.
@@ -75,7 +75,7 @@ pub(super) fn mail_if_due(
     if after.status() != Status::Confirmed {
         return;
     }
-    // A release is for one address and one arrival.
+    // The mail is due again if the address or the check-in date changes.
     let is_reset = before.is_none_or(|before| {
         before.dates().check_in() != after.dates().check_in()
             || before.booker.guest.email != after.booker.guest.email

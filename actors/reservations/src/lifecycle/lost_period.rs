@@ -42,7 +42,7 @@ pub(crate) fn notice_gap(turn: &mut Turn<'_>) {
     let has_new_series = known.is_end_doubtful && known.restored_until == known.latest.until;
     let doubted_until = if has_new_series { known.doubted_until } else { now };
     open(turn, period, Losses { gap_until: now, doubted_until, ..known });
-    // On an earlier disk, a card that has been charged since would be charged again.
+    // If the disk is an older copy, a card that has been charged since would be charged again.
     let generation = turn.generation();
     update_reconciled(turn, |compared| compared.set_back(generation));
     turn.emit(0, StartReconciliation);
@@ -58,7 +58,7 @@ fn pulse(turn: &mut Turn<'_>, request: Pulse) {
     }
 }
 
-/// The disk is the latest. Closes the gap of the next hotels after this id that have had no guests in it.
+/// Runs once the disk is known to be the latest copy. Closes the gap of the next hotels after this id that have had no guests in it.
 pub(crate) fn close_quiet_gaps(turn: &mut Turn<'_>, after: HotelId) {
     let hotels = turn.scan_after(&HOTELS, &(), &after, HOTELS_MAX);
     if let Some((last, _)) = hotels.get(HOTELS_MAX - 1) {
@@ -98,7 +98,7 @@ fn await_numbers(turn: &mut Turn<'_>, request: AwaitNumbers) {
 
 pub(crate) fn catch_up(turn: &mut Turn<'_>, lost: LostPeriod) {
     let known = turn.get(&LOSSES, &0).unwrap_or_default();
-    // The group has begun a series.
+    // The group has begun a new series of numbers, so they are no longer in doubt.
     open(turn, lost, Losses { restored_until: lost.until, doubted_until: Timestamp::default(), ..known });
     turn.emit(0, Publish::gap(lost));
     lost_booking::pause_sales(turn);
@@ -131,7 +131,7 @@ fn open(turn: &mut Turn<'_>, lost: LostPeriod, known: Losses) {
     }
 }
 
-/// A timer, so the time is certain. If it was doubtful in the first turn, the hotels could not work until now.
+/// Sets the end of the lost period. Timers fire only when the clock is certain, and while it was doubtful the hotels could not work.
 pub(crate) fn end(turn: &mut Turn<'_>) {
     let Some(mut losses) = turn.get(&LOSSES, &0).filter(|losses| losses.is_end_doubtful) else { return };
     if turn.now() > losses.latest.until.plus_secs(LATE_SECS) {
@@ -171,7 +171,8 @@ fn report_missing(turn: &mut Turn<'_>, request: &ReportMissingData) -> Result<()
     Ok(())
 }
 
-/// Whoever has kept the desk on paper answers for a gap. A known loss also concerns prices, access and erasures.
+/// Billing staff, who kept the records on paper, can close a gap. A known loss also concerns prices, access and erasures, so it needs the
+/// scope to edit the hotel.
 fn require_staff(turn: &Turn<'_>, hotel: HotelId, lacks_data: bool) -> Result<(), Refusal> {
     if !lacks_data && staff_may(turn.caller(), hotel, scope::BILLING_WRITE) {
         return Ok(());

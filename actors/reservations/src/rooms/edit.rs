@@ -81,7 +81,7 @@ fn update(turn: &mut Turn<'_>, request: UpdateRoom) -> Result<Room, Refusal> {
     save(turn, &room);
     closures::recount(turn, hotel, room.id, None);
     if stays.is_some() {
-        limit_to_doors(turn, hotel, former_type)?;
+        limit_to_numbered_rooms(turn, hotel, former_type)?;
         [former_type, room_type].into_iter().for_each(|room_type| fill_all(turn, hotel, room_type, today));
     }
     Ok(room)
@@ -98,21 +98,25 @@ fn remove(turn: &mut Turn<'_>, request: &RemoveRoom) -> Result<(), Refusal> {
         room.feeds.iter().for_each(|feed| turn.remove(&FEEDS, &(room.hotel, *feed)));
         turn.emit(room.hotel.0, RemoveFeedsOfRoom { hotel: room.hotel, room: room.id });
     }
-    limit_to_doors(turn, room.hotel, room.room_type)?;
+    limit_to_numbered_rooms(turn, room.hotel, room.room_type)?;
     fill_all(turn, room.hotel, room.room_type, signature.date);
     Ok(())
 }
 
 /// A room type has lost a numbered room. If all of its rooms had numbers, it sells no more than are left. That is refused if more are
 /// booked, which drops the turn's writes.
-fn limit_to_doors(turn: &mut Turn<'_>, hotel: HotelId, room_type: RoomTypeId) -> Result<(), Refusal> {
-    let doors = turn.get(&ROOM_COUNTS, &(hotel, room_type)).unwrap_or(0) as u32;
+fn limit_to_numbered_rooms(
+    turn: &mut Turn<'_>,
+    hotel: HotelId,
+    room_type: RoomTypeId,
+) -> Result<(), Refusal> {
+    let numbered = turn.get(&ROOM_COUNTS, &(hotel, room_type)).unwrap_or(0) as u32;
     let mut hotel = frame::hotel(turn, hotel)?;
-    let Some(own) = hotel.room_types.iter_mut().find(|own| own.id == room_type && own.rooms == doors + 1)
+    let Some(own) = hotel.room_types.iter_mut().find(|own| own.id == room_type && own.rooms == numbered + 1)
     else {
         return Ok(());
     };
-    own.rooms = doors;
+    own.rooms = numbered;
     crate::hotel::put::put(turn, hotel, contracts::reservations::Precondition::None).map(drop)
 }
 

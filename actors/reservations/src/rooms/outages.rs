@@ -1,4 +1,4 @@
-//! Takes rooms out of order, and returns them to service. A broken room is a fact, so an outage takes its nights
+//! Takes rooms out of order, and returns them to service. A broken room cannot be used, so an outage takes its nights
 //! even if they are sold out: they are then overbooked.
 
 use contracts::reservations::{

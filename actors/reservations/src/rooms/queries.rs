@@ -108,7 +108,7 @@ fn add_stay(view: &View<'_>, status: &mut RoomStatus, row @ &((_, until, ..), se
     status.has_arrival |= !has_slept && until > today;
 }
 
-/// Whether guests who change their room after this row still have its door.
+/// Whether guests who move to another room after this row are still in this one.
 fn has_yet_to_move(view: &View<'_>, &((room_type, until, id, number), _): &Row) -> bool {
     let Some((reservation, facts)) = view.get(&RESERVATIONS, &id).zip(view.get(&ROOM_TYPES, &room_type))
     else {

@@ -44,7 +44,7 @@ pub(super) fn best_room(turn: &Turn<'_>, hotel: HotelId, row: &Row) -> Option<Ro
     is_free.then_some(room.id)
 }
 
-/// Follows a change of these nights of a room or, with `None`, any change of the room.
+/// Updates a room's taken nights after a change of these nights or, with `None`, after any change of the room.
 pub(super) fn update(turn: &mut Turn<'_>, room: &Room, changed: Option<Nights>) {
     let key = (room.hotel, room.id);
     // The server's date, because a test clock can go back.

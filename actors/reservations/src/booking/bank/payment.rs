@@ -92,7 +92,7 @@ pub(super) fn receive(
     cash::round_payment(turn, reservation, &paid, now);
     keep_details(turn, reservation, &paid);
     let PaymentSucceeded { method, by, .. } = paid;
-    // Staff has collected just the amount that was left to it, such as a voided deposit. The rest is collected as agreed.
+    // The payment equals the amount that staff had to collect, such as a voided deposit. The rest is collected as agreed.
     if method.is_some() && due - reservation.booker_totals().due_for_stay == reservation.folio.left_to_staff {
         reservation.folio.left_to_staff = 0;
     }

@@ -102,7 +102,7 @@ pub(in crate::booking) fn write_recovery_record(
     let by_card = || after.accepted_payments().find(|paid| paid.method.is_none()).map(|paid| paid.id);
     let Some(payment) = card.or_else(by_card) else { return };
     let is_reinstated = after.reinstatements() > before.reinstatements();
-    // The record of a cancellation has no number, so only the first one can be told from a lost one.
+    // A recovery record of a cancellation has no number, so a later cancellation is recorded as a numbered change.
     let is_cancelled_again =
         before.reinstatements() > 0 && before.status() != Status::Cancelled && after.cancelled_by().is_some();
     let kind = match after.state {

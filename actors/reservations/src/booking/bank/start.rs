@@ -98,7 +98,7 @@ fn with_credit(turn: &mut Turn<'_>, request: &MoveCredit) -> Result<PaymentOpeni
     Ok(opening)
 }
 
-/// Refuses only what cannot be true of money that has arrived.
+/// The money has already arrived, so only impossible entries are refused.
 fn check_entry(
     turn: &Turn<'_>,
     reservation: &Reservation,

@@ -13,7 +13,7 @@ use crate::{Turn, frame};
 fn voided(turn: &mut Turn<'_>, request: PaymentVoided) {
     let PaymentVoided { reservation: id, payment, by, reason, replacement } = request;
     let Some((mut reservation, now)) = frame::load(turn, id) else { return };
-    // A repeated event finds it voided.
+    // If the event is repeated, the payment is already voided.
     let Some(old) = reservation.accepted_payments().find(|known| known.id == payment).copied() else {
         return;
     };

@@ -58,7 +58,7 @@ pub(crate) fn wake(turn: &mut Turn<'_>, id: ReservationId) {
 
 /// Collects the amount that is overdue, if any is. The caller saves the reservation.
 pub(in crate::booking) fn collect(turn: &mut Turn<'_>, reservation: &mut Reservation, now: Timestamp) {
-    // Whoever has checked out has settled with the desk.
+    // A guest who has checked out has settled the bill at the front desk.
     if !reservation.is_on_credit()
         || can_be_undone(reservation, now)
         || reservation.status() == Status::CheckedOut
@@ -146,7 +146,7 @@ fn no_shows_final_at(reservation: &Reservation) -> Option<Timestamp> {
     reservation.stays.iter().filter_map(final_at).max()
 }
 
-/// Begins anew after the charges have changed. A charge for the old ones is cancelled.
+/// Resets the collection after the folio has changed. A card charge that is in progress is cancelled.
 pub(in crate::booking) fn restart(turn: &mut Turn<'_>, reservation: &mut Reservation) {
     if let Some(Collection::Charging { payment, .. }) = reservation.dues.collection.take() {
         turn.emit(reservation.id.0, contracts::payments::CancelPayment { payment, expect: None });
@@ -318,7 +318,7 @@ fn retry_charge(turn: &mut Turn<'_>, command: &RetryCharge) -> Result<Reservatio
     if can_be_undone(&reservation, now) {
         return Err(Refusal::WrongStatus { status: Status::NoShow });
     }
-    // Staff names the amount of a charge that the terms do not ask for.
+    // Nothing is overdue under the payment terms, so staff has to enter an amount.
     if amount == 0 {
         let wrong = |due| NotPayable::WrongAmount { due, in_full: false };
         return Err(Refusal::NotPayable(bill(&reservation).map_or(NotPayable::Paid, wrong)));

@@ -29,7 +29,7 @@ fn set_company(turn: &mut Turn<'_>, request: &SetCompany) -> Result<Reservation,
             if is_new { company.details.commission_percent } else { before.billing.commission };
         wanted = request.pays.unwrap_or(company.details.pays).routing(id);
     }
-    // Guests who pay for themselves go on doing so, unless the company takes over.
+    // The routing between guests is kept, except where a company is the old or the new payer.
     let is_company = |paid_by: PaidBy| matches!(paid_by, PaidBy::Company(_));
     let choose = |old: PaidBy, new: PaidBy| if is_company(old) || is_company(new) { new } else { old };
     let old = before.folio.routing;

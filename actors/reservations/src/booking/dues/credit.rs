@@ -1,4 +1,4 @@
-//! Money that staff gives back to a guest. Every way to it changes the folio, so it is recognised there.
+//! Money that staff gives back to a guest. Every such action changes the folio, so it is detected by comparing folios.
 
 use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::reservations::{FolioItem, Refusal, Reservation};
@@ -25,8 +25,8 @@ pub(in crate::booking) fn audit(turn: &mut Turn<'_>, before: Option<&Reservation
     }
 }
 
-/// Logs a debt of guests that has gone without money: to a company, or with its charges, as in a no-show or an early departure. That is
-/// daily work, and so needs no recent sign-in.
+/// Logs a debt of guests that was cleared without a payment: its charges were moved to a company, or removed, as in a no-show or an early
+/// departure. That is daily work, and so needs no recent sign-in.
 fn note_cleared_debt(turn: &mut Turn<'_>, before: &Reservation, after: &Reservation) {
     let fall = |sum: fn(&Reservation) -> i64| sum(before) - sum(after);
     let cleared = fall(|one| one.folio.sum_of_guests(|_| true).max(0));

@@ -36,7 +36,7 @@ pub(super) fn correct(
     let mut money = reservation.portal_money();
     let settled = money.settled(&reservation.folio);
     let collected_with = |transfer: i64| if transfer > 0 { transfer + settled } else { 0 };
-    // Without its record, the transfer follows only once, at the end.
+    // The portal record is detached meanwhile, so that the transfer to the portal is adjusted only once, at the end.
     let mut portal_record = reservation.origin.portal.take();
     match kind {
         ExternalAmount::Fee => {

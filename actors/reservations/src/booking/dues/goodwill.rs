@@ -44,11 +44,11 @@ fn prepare_refund(turn: &mut Turn<'_>, request: &PrepareRefund) -> Result<Prepar
             return Err(CashRefusal::Overdraft { balance }.into());
         }
     }
-    // It is not on the folio, and all of it is owed.
+    // A rejected payment is not on the folio, and is owed back in full.
     if payment.is_rejected() {
         return Ok(PreparedRefund { amount, discount: None });
     }
-    // `payments` has lost its void.
+    // The payment was voided, and `payments` has lost that change.
     if !payment.is_accepted() {
         return Err(Refusal::NoSuchPayment);
     }
@@ -67,7 +67,7 @@ fn prepare_refund(turn: &mut Turn<'_>, request: &PrepareRefund) -> Result<Prepar
             Err(Refusal::BeyondCredit { credit: Money::new(credit, reservation.currency) })
         }
         None | Some(BeyondCredit::DueAgain) => {
-            // Nothing that anybody sees has changed, so it keeps its version.
+            // Not a new version: the prepared amount appears in no response.
             turn.put(&RESERVATIONS, &reservation.id, &reservation);
             Ok(PreparedRefund { amount, discount: None })
         }

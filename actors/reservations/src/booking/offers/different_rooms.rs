@@ -115,7 +115,7 @@ fn for_one_room(
     Ok(offers)
 }
 
-/// The same rooms and guests on new dates. Each room's dates [`follow`] the reservation's.
+/// The same rooms and guests on new dates. Each room gets its [`shifted_dates`].
 fn for_all_rooms(
     shop: &Shop<'_>,
     request: &GetOffers,

@@ -59,12 +59,12 @@ fn list_register(
     let rows = view.scan_after(&REGISTER, &(hotel,), &after, false);
     let rows = rows.through(&(hotel, arrivals.to));
     // Automatic assignment moves stays between rooms, so an entry does not store the room number.
-    let door = |entry: &RegisterEntry| {
+    let room_number = |entry: &RegisterEntry| {
         let room = view.get(&RESERVATIONS, &entry.reservation)?.stay(entry.stay)?.room_on(entry.check_in)?;
         Some(view.get(&ROOMS, &(hotel, room))?.number)
     };
     let entries = rows.take(limit.min(REGISTER_PAGE_MAX) as usize).map(entry);
-    Ok(entries.map(|entry| RegisterEntry { room_number: door(&entry), ..entry }).collect())
+    Ok(entries.map(|entry| RegisterEntry { room_number: room_number(&entry), ..entry }).collect())
 }
 
 /// A reservation's entries, with document numbers masked.

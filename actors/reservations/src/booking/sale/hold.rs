@@ -87,7 +87,7 @@ pub(crate) fn hold_for(
             .with_late_entries(is_staff && matches!(owner, Owner::Hotel(_)))
             .check(stay)?;
         is_demo = facts.is_demo;
-        // A guest who has slept here is a fact, so a night that is over needs no free room.
+        // A stay that is entered late has already taken place, so its past nights need no free room.
         first_sold = first_sold.max(facts.times.business_date(&zone, now));
         if quote.block.is_some() {
             continue;

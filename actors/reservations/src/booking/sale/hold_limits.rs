@@ -174,7 +174,7 @@ pub(in crate::booking) fn check(
             if count.amount == 0 {
                 continue;
             }
-            // An address has half as many again, so that a guest with a long stay can start anew.
+            // An address may hold 50% more room nights, so that a guest with a long stay can try again.
             if nights.amount > limit.max(room_nights_max.saturating_add(room_nights_max / 2)) {
                 return Err(Refusal::UnpaidLimitReached);
             }
@@ -190,7 +190,7 @@ pub(in crate::booking) fn check(
         }
         counts.push(count);
     }
-    // Accounts are not counted apart here, or one network would get both halves.
+    // Accounts and anonymous visitors share this counter. Otherwise one network could hold half of the hotel with each.
     if let Some((network, limit)) = share {
         let (count, rooms) = add(Counted::HeldRooms, &network.to_be_bytes(), quote.rooms);
         if rooms.amount > limit {

@@ -1,5 +1,5 @@
-//! The first findings of a connection to a channel manager: stays that are long over, and bookings that were imported under another
-//! number.
+//! Recognises bookings that a new connection to a channel manager delivers: stays that are long over, and bookings that were imported
+//! under another number.
 
 use contracts::channels::{
     CHANNEL_NIGHTS_MAX, ChannelBooking, Decisions, Origin, Problem, StaySummary, booking_key,

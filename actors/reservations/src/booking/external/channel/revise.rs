@@ -58,7 +58,7 @@ impl Revision<'_> {
         let changes_rooms = !(plan.quotes.is_empty() && plan.cancelled.is_empty());
         let quote = if changes_rooms { self.quote(&mut reservation, &mut plan)? } else { None };
         // No writes above this line, no errors below it.
-        // Without its record, the transfer to the portal follows only once, at the end.
+        // The portal record is detached meanwhile, so that the transfer to the portal is adjusted only once, at the end.
         reservation.origin.portal = None;
         let (name, known) = if let Source::Channel { name, commission, .. } = &before.origin.source {
             (name.clone(), *commission)
