@@ -22,13 +22,15 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use api_types::problem;
-use contracts::reservations::{GetManagedHotel, Refusal, Reservation, Status, problems};
-use domain::{Hotel, HotelId};
-use edge::{ApiError, Cursors};
+use contracts::reservations::{
+    GetManagedHotel, GetReservation, Nights, Refusal, Reservation, Reservations, Status, problems,
+};
+use domain::{Hotel, HotelId, Money, ReservationId};
+use edge::{ApiError, Created, Cursors, Problem, WithETag, problem_types};
 use futures::future::join_all;
 use group::{Call, Client, Credentials};
 use poem_openapi::{OpenApi, Tags};
-use protocol::{Timestamp, Variant};
+use protocol::{Principal, Timestamp, Variant};
 use token::Seal;
 use visitor::attempts::AttemptLimits;
 use visitor::limits::VisitorLimits;
@@ -156,27 +158,27 @@ pub fn api(
 impl Shared {
     async fn call<M>(&self, call: &Call, request: M) -> Result<M::Reply, ApiError>
     where
-        M: Variant<Contract = contracts::reservations::Reservations>,
+        M: Variant<Contract = Reservations>,
     {
         self.client.call(call, request).await.map_err(api_types::failed)
     }
 
     async fn preview<M>(&self, call: &Call, command: M) -> Result<M::Reply, ApiError>
     where
-        M: Variant<Contract = contracts::reservations::Reservations>,
+        M: Variant<Contract = Reservations>,
     {
         Ok(self.client.preview(call, command).await.map_err(api_types::failed)?.reply)
     }
 
     async fn list_for_staff<M>(&self, call: &Call, request: M) -> Result<group::Partial<M::Reply>, ApiError>
     where
-        M: Variant<Contract = contracts::reservations::Reservations>,
+        M: Variant<Contract = Reservations>,
     {
         use_cases::hotels::list_for_staff(&self.client, call, request).await.map_err(api_types::failed)
     }
 
     /// The names of the authors of postings. A response goes without them while `users` is unavailable.
-    async fn authors(&self, call: &Call, hotel: domain::HotelId, subjects: Vec<&str>) -> Authors {
+    async fn authors(&self, call: &Call, hotel: HotelId, subjects: Vec<&str>) -> Authors {
         Authors::read(&self.client, call, hotel, subjects).await.unwrap_or_default()
     }
 
@@ -190,6 +192,26 @@ impl Shared {
     /// A reservation in a response.
     async fn response(&self, call: &Call, reservation: Reservation) -> ReservationResponse {
         self.responses(call, vec![reservation]).await.remove(0)
+    }
+
+    /// A reservation in a response, with its version.
+    async fn with_etag(&self, call: &Call, reservation: Reservation) -> WithETag<ReservationResponse> {
+        WithETag::new(reservation.version.into(), self.response(call, reservation).await)
+    }
+
+    /// A reservation in a response, with its path and its version.
+    async fn created(&self, call: &Call, reservation: Reservation) -> Created<ReservationResponse> {
+        let location = format!("/v1/reservations/{}", reservation.id);
+        Created::new(location, reservation.version.into(), self.response(call, reservation).await)
+    }
+
+    /// Runs a command on a reservation, and responds with the reservation.
+    async fn change<M>(&self, call: &Call, command: M) -> Result<WithETag<ReservationResponse>, ApiError>
+    where
+        M: Variant<Contract = Reservations, Reply = Reservation>,
+    {
+        let reservation = self.call(call, command).await?;
+        Ok(self.with_etag(call, reservation).await)
     }
 
     /// Reservations in a response.
@@ -207,9 +229,7 @@ impl Shared {
         let caller = call.token.as_deref().filter(|_| is_linked).and_then(token::unverified_principal);
         let response = |mut found: Reservation| {
             // The id would tell a booker whether an address is that of an earlier guest.
-            let may_read =
-                |caller| contracts::staff_may(caller, found.hotel, contracts::scope::RESERVATIONS_READ);
-            let is_staff = caller.as_ref().is_some_and(may_read);
+            let is_staff = is_staff(caller.as_ref(), found.hotel);
             if !is_staff {
                 found.detach_guests();
             }
@@ -233,15 +253,9 @@ impl Shared {
     }
 
     /// Minor units in the currency of a reservation.
-    async fn money(
-        &self,
-        call: &Call,
-        reservation: domain::ReservationId,
-        amount: i64,
-    ) -> Result<domain::Money, ApiError> {
-        let found =
-            self.call(&call.masked(), contracts::reservations::GetReservation { reservation }).await?;
-        Ok(domain::Money::new(amount, found.currency))
+    async fn money(&self, call: &Call, reservation: ReservationId, amount: i64) -> Result<Money, ApiError> {
+        let currency = self.call(&call.masked(), GetReservation { reservation }).await?.currency;
+        Ok(Money::new(amount, currency))
     }
 
     async fn hotel(&self, call: &Call, hotel: HotelId) -> Result<Hotel, ApiError> {
@@ -259,6 +273,26 @@ fn require_staff(caller: &edge::SignedIn, hotel: HotelId, scope: &str) -> Result
         _ => Refusal::NotYourHotel,
     };
     Err(api_types::failed(group::Failure::Refused(refusal)))
+}
+
+/// Whether a caller reads the reservations of a hotel as its staff. A call must have verified the token before.
+fn is_staff(caller: Option<&Principal>, hotel: HotelId) -> bool {
+    caller.is_some_and(|caller| contracts::staff_may(caller, hotel, contracts::scope::RESERVATIONS_READ))
+}
+
+/// The error of a document that was not rendered. A refusal is the server's fault.
+fn rendering_error<R>(failure: group::Failure<R>) -> ApiError {
+    edge::api_error(failure, |_| Problem::new(&problem_types::INTERNAL))
+}
+
+/// The nights between the parameters `from` and `to`.
+fn nights(from: edge::Date, to: edge::Date) -> Nights {
+    Nights { from: api_types::contract_date(from), to: api_types::contract_date(to) }
+}
+
+/// A list for a member that is omitted if it is empty.
+fn non_empty<T>(items: impl IntoIterator<Item = T>) -> Option<Vec<T>> {
+    Some(Vec::from_iter(items)).filter(|items| !items.is_empty())
 }
 
 fn now() -> Timestamp {

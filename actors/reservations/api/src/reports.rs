@@ -16,7 +16,7 @@ use poem_openapi::{Enum, Object, OpenApi};
 use spreadsheets::report::{self, Subject};
 
 use self::shapes::{PerformanceDay, ReportSummary};
-use super::{Shared, Tag, now};
+use super::{Shared, Tag, nights, now};
 
 pub(super) struct Api(pub Shared);
 
@@ -117,12 +117,11 @@ struct Overbooking {
 
 impl From<reservations::NightAudit> for NightAudit {
     fn from(audit: reservations::NightAudit) -> Self {
-        let task =
-            |(task, reservation, stay): (AuditTask, domain::ReservationId, Option<u16>)| NightAuditTask {
-                kind: task.into(),
-                reservation_id: Id(reservation),
-                stay_id: stay.map(|stay| Id(domain::StayId::new(reservation, stay))),
-            };
+        let task = |(task, reservation, stay): (AuditTask, ReservationId, Option<u16>)| NightAuditTask {
+            kind: task.into(),
+            reservation_id: Id(reservation),
+            stay_id: stay.map(|stay| Id(StayId::new(reservation, stay))),
+        };
         let overbooking = |reservations::Overbooking { night, room_type, rooms }| Overbooking {
             date: api_types::date(night),
             room_type_id: Id(room_type),
@@ -178,7 +177,7 @@ impl Api {
         /// The last night, included
         to: Parameter<edge::Date>,
     ) -> Result<Json<Page<PerformanceDay>>, ApiError> {
-        let comparison = self.read(&caller, hotel, from.0, to.0).await?;
+        let comparison = self.read(&caller, hotel, nights(from.0, to.0)).await?;
         let days = comparison.period.days.iter().map(|day| PerformanceDay::new(&comparison, *day));
         Ok(Json(Page::single(days.collect())))
     }
@@ -203,7 +202,7 @@ impl Api {
         #[oai(name = "Accept-Language", validator(max_length = 8192))]
         accept_language: Header<Option<String>>,
     ) -> Result<Csv, ApiError> {
-        let comparison = self.read(&caller, hotel, from.0, to.0).await?;
+        let comparison = self.read(&caller, hotel, nights(from.0, to.0)).await?;
         Ok(file(accept_language.0.as_deref(), &comparison, Subject::Days))
     }
 
@@ -222,7 +221,7 @@ impl Api {
         /// The last night, included
         to: Parameter<edge::Date>,
     ) -> Result<Json<ReportSummary>, ApiError> {
-        Ok(Json(ReportSummary::new(&self.read(&caller, hotel, from.0, to.0).await?)))
+        Ok(Json(ReportSummary::new(&self.read(&caller, hotel, nights(from.0, to.0)).await?)))
     }
 
     /// Get the sums of a period as CSV
@@ -247,7 +246,7 @@ impl Api {
         #[oai(name = "Accept-Language", validator(max_length = 8192))]
         accept_language: Header<Option<String>>,
     ) -> Result<Csv, ApiError> {
-        let comparison = self.read(&caller, hotel, from.0, to.0).await?;
+        let comparison = self.read(&caller, hotel, nights(from.0, to.0)).await?;
         Ok(file(accept_language.0.as_deref(), &comparison, table.0.map_or(Subject::Overview, Subject::from)))
     }
 
@@ -267,7 +266,7 @@ impl Api {
         #[oai(name = "Accept-Language", validator(max_length = 8192))]
         accept_language: Header<Option<String>>,
     ) -> Result<Pdf, ApiError> {
-        let comparison = self.read(&caller, hotel, from.0, to.0).await?;
+        let comparison = self.read(&caller, hotel, nights(from.0, to.0)).await?;
         let hotel = self.0.hotel(&caller.call(), hotel).await?;
         let locale = reader(accept_language.0.as_deref()).unwrap_or(Locale::DEFAULT);
         let request = RenderDocument {
@@ -322,8 +321,7 @@ impl Api {
         #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         review: Body<SurgeReview>,
     ) -> Result<NoContent, ApiError> {
-        let review = review.0;
-        self.0.call(&caller.call(), ReviewSurge { hotel, review }).await?;
+        self.0.call(&caller.call(), ReviewSurge { hotel, review: review.0 }).await?;
         Ok(NoContent)
     }
 
@@ -357,16 +355,8 @@ impl Api {
 }
 
 impl Api {
-    async fn read(
-        &self,
-        caller: &SignedIn,
-        hotel: HotelId,
-        from: edge::Date,
-        to: edge::Date,
-    ) -> Result<Comparison, ApiError> {
-        let call = caller.call();
-        let nights = Nights { from: api_types::contract_date(from), to: api_types::contract_date(to) };
-        self.0.call(&call, GetReport { hotel, nights }).await
+    async fn read(&self, caller: &SignedIn, hotel: HotelId, nights: Nights) -> Result<Comparison, ApiError> {
+        self.0.call(&caller.call(), GetReport { hotel, nights }).await
     }
 }
 
@@ -376,9 +366,7 @@ fn reader(accepted: Option<&str>) -> Option<Locale> {
 }
 
 async fn rendered(shared: &Shared, request: RenderDocument) -> Result<Vec<u8>, ApiError> {
-    let rendered = shared.client.call(&shared.service_call().await?, request).await;
-    rendered
-        .map_err(|failure| edge::api_error(failure, |_| edge::Problem::new(&edge::problem_types::INTERNAL)))
+    shared.client.call(&shared.service_call().await?, request).await.map_err(crate::rendering_error)
 }
 
 fn file(accepted: Option<&str>, comparison: &Comparison, subject: Subject) -> Csv {

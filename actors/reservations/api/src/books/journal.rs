@@ -250,7 +250,7 @@ pub(super) fn wanted(
     to: edge::Date,
     languages: Option<&str>,
 ) -> Result<Wanted, ApiError> {
-    let days = Nights { from: api_types::contract_date(from), to: api_types::contract_date(to) };
+    let days = crate::nights(from, to);
     api_types::check_period(Some(from), Some(to))?;
     Ok(Wanted { hotel, days, locale: Locale::accepted(languages.unwrap_or_default()) })
 }

@@ -311,7 +311,7 @@ impl Api {
         /// The last date, included; at most 731 days later
         to: Parameter<edge::Date>,
     ) -> Result<Json<CompanyStatement>, ApiError> {
-        let period = Nights { from: contract_date(from.0), to: contract_date(to.0) };
+        let period = crate::nights(from.0, to.0);
         let statement = self.0.call(&caller.call(), GetStatement { hotel, company, period }).await?;
         Ok(Json(CompanyStatement::new(period, statement)))
     }
@@ -335,7 +335,7 @@ impl Api {
         /// The last date, included; at most 731 days later
         to: Parameter<edge::Date>,
     ) -> Result<Json<CompanyCommission>, ApiError> {
-        let period = Nights { from: contract_date(from.0), to: contract_date(to.0) };
+        let period = crate::nights(from.0, to.0);
         let found = self.0.call(&caller.call(), GetCommission { hotel, company, period }).await?;
         Ok(Json(CompanyCommission::new(period, &found)))
     }

@@ -148,8 +148,7 @@ impl Api {
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let ReservationCompanyCreate { company_id, pays } = new.0;
         let request = SetCompany { reservation, company: Some(company_id), pays, expect };
-        let changed = self.0.call(&caller.call(), request).await?;
-        Ok(WithETag::new(changed.version.into(), self.0.response(&caller.call(), changed).await))
+        self.0.change(&caller.call(), request).await
     }
 
     /// Remove the company of a reservation

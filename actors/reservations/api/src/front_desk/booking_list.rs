@@ -40,9 +40,7 @@ impl Api {
         new: Body<DeskReservationCreate>,
     ) -> Result<Created<ReservationResponse>, ApiError> {
         let booked = book(&self.0, &caller, hotel, new.0).await?;
-        let location = format!("/v1/reservations/{}", booked.id);
-        let version = booked.version.into();
-        Ok(Created::new(location, version, self.0.response(&caller.call(), booked).await))
+        Ok(self.0.created(&caller.call(), booked).await)
     }
 
     /// List the reservations of a hotel

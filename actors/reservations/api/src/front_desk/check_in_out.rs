@@ -6,6 +6,7 @@ use contracts::reservations::{
 };
 use domain::{Money, ReservationId, StayId};
 use edge::{ApiError, Expected, SignedIn, WithETag};
+use group::Call;
 use input::Input;
 use poem_openapi::OpenApi;
 use poem_openapi::param::Query as Parameter;
@@ -39,7 +40,7 @@ impl Api {
         #[oai(name = "If-Match")] Expected(expect): Expected,
         #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.arrive(&caller, (reservation, None), expect).await
+        self.rooms(&caller, reservation, expect).check_in().await
     }
 
     /// Check a guest out
@@ -60,7 +61,7 @@ impl Api {
         dry_run: Parameter<bool>,
         departure: OptionalBody<ReservationCheckOut>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.depart(&caller, (reservation, None), expect, dry_run.0, departure.0).await
+        self.rooms(&caller, reservation, expect).check_out(dry_run.0, departure.0).await
     }
 
     /// Mark a reservation as a no-show
@@ -74,7 +75,7 @@ impl Api {
         #[oai(name = "If-Match")] Expected(expect): Expected,
         #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.miss(&caller, (reservation, None), expect).await
+        self.rooms(&caller, reservation, expect).no_show().await
     }
 
     /// Undo a check-in
@@ -87,7 +88,7 @@ impl Api {
         #[oai(name = "If-Match")] Expected(expect): Expected,
         #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.undo(&caller, (reservation, None), expect, DeskAction::CheckIn).await
+        self.rooms(&caller, reservation, expect).undo(DeskAction::CheckIn).await
     }
 
     /// Undo a check-out
@@ -101,7 +102,7 @@ impl Api {
         #[oai(name = "If-Match")] Expected(expect): Expected,
         #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.undo(&caller, (reservation, None), expect, DeskAction::CheckOut).await
+        self.rooms(&caller, reservation, expect).undo(DeskAction::CheckOut).await
     }
 
     /// Undo a no-show
@@ -115,7 +116,7 @@ impl Api {
         #[oai(name = "If-Match")] Expected(expect): Expected,
         #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.undo(&caller, (reservation, None), expect, DeskAction::NoShow).await
+        self.rooms(&caller, reservation, expect).undo(DeskAction::NoShow).await
     }
 
     /// Check one room in
@@ -132,10 +133,9 @@ impl Api {
         #[oai(name = "If-Match")] Expected(expect): Expected,
         #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// The room, from `stays`
-        #[oai(name = "stay_id")]
-        id::Path(stay): id::Path<StayId>,
+        id::Path(stay_id): id::Path<StayId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.arrive(&caller, (reservation, Some(stay)), expect).await
+        self.rooms(&caller, reservation, expect).only(stay_id)?.check_in().await
     }
 
     /// Check one room out
@@ -153,14 +153,13 @@ impl Api {
         #[oai(name = "If-Match")] Expected(expect): Expected,
         #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// The room, from `stays`
-        #[oai(name = "stay_id")]
-        id::Path(stay): id::Path<StayId>,
+        id::Path(stay_id): id::Path<StayId>,
         /// If true, nothing changes: the response shows the reservation as it would be
         #[oai(default)]
         dry_run: Parameter<bool>,
         departure: OptionalBody<ReservationCheckOut>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.depart(&caller, (reservation, Some(stay)), expect, dry_run.0, departure.0).await
+        self.rooms(&caller, reservation, expect).only(stay_id)?.check_out(dry_run.0, departure.0).await
     }
 
     /// Mark one room as a no-show
@@ -177,10 +176,9 @@ impl Api {
         #[oai(name = "If-Match")] Expected(expect): Expected,
         #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// The room, from `stays`
-        #[oai(name = "stay_id")]
-        id::Path(stay): id::Path<StayId>,
+        id::Path(stay_id): id::Path<StayId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.miss(&caller, (reservation, Some(stay)), expect).await
+        self.rooms(&caller, reservation, expect).only(stay_id)?.no_show().await
     }
 
     /// Undo the check-in of one room
@@ -197,10 +195,9 @@ impl Api {
         #[oai(name = "If-Match")] Expected(expect): Expected,
         #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// The room, from `stays`
-        #[oai(name = "stay_id")]
-        id::Path(stay): id::Path<StayId>,
+        id::Path(stay_id): id::Path<StayId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.undo(&caller, (reservation, Some(stay)), expect, DeskAction::CheckIn).await
+        self.rooms(&caller, reservation, expect).only(stay_id)?.undo(DeskAction::CheckIn).await
     }
 
     /// Undo the check-out of one room
@@ -218,10 +215,9 @@ impl Api {
         #[oai(name = "If-Match")] Expected(expect): Expected,
         #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// The room, from `stays`
-        #[oai(name = "stay_id")]
-        id::Path(stay): id::Path<StayId>,
+        id::Path(stay_id): id::Path<StayId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.undo(&caller, (reservation, Some(stay)), expect, DeskAction::CheckOut).await
+        self.rooms(&caller, reservation, expect).only(stay_id)?.undo(DeskAction::CheckOut).await
     }
 
     /// Undo the no-show of one room
@@ -239,32 +235,37 @@ impl Api {
         #[oai(name = "If-Match")] Expected(expect): Expected,
         #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// The room, from `stays`
-        #[oai(name = "stay_id")]
-        id::Path(stay): id::Path<StayId>,
+        id::Path(stay_id): id::Path<StayId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.undo(&caller, (reservation, Some(stay)), expect, DeskAction::NoShow).await
+        self.rooms(&caller, reservation, expect).only(stay_id)?.undo(DeskAction::NoShow).await
     }
 }
 
-/// The ids in a path: of the reservation, and of one of its stays.
-type Ids = (ReservationId, Option<domain::StayId>);
-
-/// The reservation, and the number of the stay.
-fn read((reservation, stay): Ids) -> Result<(ReservationId, Option<u16>), ApiError> {
-    Ok((reservation, stay.map(|stay| api_types::stay_in_path(reservation, stay)).transpose()?))
+/// The rooms of a reservation that an operation is about.
+struct Rooms<'a> {
+    shared: &'a Shared,
+    call: Call,
+    reservation: ReservationId,
+    /// `None` for all rooms.
+    stay: Option<u16>,
+    expect: Option<u32>,
 }
 
 impl Api {
-    async fn arrive(
-        &self,
-        caller: &SignedIn,
-        ids: Ids,
-        expect: Option<u32>,
-    ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let (reservation, stay) = read(ids)?;
-        let call = caller.call();
-        let found = self.0.call(&call, GetReservation { reservation }).await?;
-        let rooms = self.0.call(&call, GetRooms::of_stays(found.hotel, &found.stays)).await?;
+    fn rooms(&self, caller: &SignedIn, reservation: ReservationId, expect: Option<u32>) -> Rooms<'_> {
+        Rooms { shared: &self.0, call: caller.call(), reservation, stay: None, expect }
+    }
+}
+
+impl Rooms<'_> {
+    fn only(self, stay: StayId) -> Result<Self, ApiError> {
+        Ok(Self { stay: Some(api_types::stay_in_path(self.reservation, stay)?), ..self })
+    }
+
+    async fn check_in(self) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let Self { shared, call, reservation, stay, expect } = self;
+        let found = shared.call(&call, GetReservation { reservation }).await?;
+        let rooms = shared.call(&call, GetRooms::of_stays(found.hotel, &found.stays)).await?;
         let warnings = match stay {
             Some(number) => {
                 found.stay(number).and_then(|stay| stay.room_warning(&rooms)).into_iter().collect()
@@ -278,64 +279,37 @@ impl Api {
         });
         // After the check-in, the guests occupy their own rooms.
         let warnings: Vec<_> = warnings.collect();
-        let warnings = api_types::first_value(&self.0.client, &call, found.hotel.slot(), warnings).await?;
-        let done = self.0.call(&caller.call(), CheckIn { reservation, stay, expect }).await?;
-        Ok(self.response(caller, done, warnings).await)
+        let warnings = api_types::first_value(&shared.client, &call, found.hotel.slot(), warnings).await?;
+        let done = shared.call(&call, CheckIn { reservation, stay, expect }).await?;
+        Ok(shared.with_warnings(&call, done, warnings).await)
     }
 
-    async fn depart(
-        &self,
-        caller: &SignedIn,
-        ids: Ids,
-        expect: Option<u32>,
+    async fn check_out(
+        self,
         dry_run: bool,
         terms: ReservationCheckOut,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let (reservation, stay) = read(ids)?;
-        let call = caller.call();
+        let Self { shared, call, reservation, stay, expect } = self;
         let check_out =
             CheckOut { reservation, stay, penalty: terms.fee, keep_price: terms.keep_price, expect };
         let done = if dry_run {
             // The `ETag` is that of the version that was previewed, for the check-out's `If-Match`.
-            let after = self.0.preview(&call, check_out).await?;
+            let after = shared.preview(&call, check_out).await?;
             Reservation { version: after.version - 1, ..after }
         } else {
-            self.0.call(&call, check_out).await?
+            shared.call(&call, check_out).await?
         };
         let is_open = done.status() == Status::CheckedOut && done.due_from_guest() > 0;
-        Ok(self.response(caller, done, Vec::from_iter(is_open.then_some(Warning::OpenBalance))).await)
+        Ok(shared.with_warnings(&call, done, Vec::from_iter(is_open.then_some(Warning::OpenBalance))).await)
     }
 
-    async fn miss(
-        &self,
-        caller: &SignedIn,
-        ids: Ids,
-        expect: Option<u32>,
-    ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let (reservation, stay) = read(ids)?;
-        let done = self.0.call(&caller.call(), NoShow { reservation, stay, expect }).await?;
-        Ok(self.response(caller, done, Vec::new()).await)
+    async fn no_show(self) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let Self { shared, call, reservation, stay, expect } = self;
+        shared.change(&call, NoShow { reservation, stay, expect }).await
     }
 
-    async fn undo(
-        &self,
-        caller: &SignedIn,
-        ids: Ids,
-        expect: Option<u32>,
-        action: DeskAction,
-    ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let (reservation, stay) = read(ids)?;
-        let undone = self.0.call(&caller.call(), Undo { reservation, stay, expect, action }).await?;
-        Ok(self.response(caller, undone, Vec::new()).await)
-    }
-
-    async fn response(
-        &self,
-        caller: &SignedIn,
-        reservation: Reservation,
-        warnings: Vec<Warning>,
-    ) -> WithETag<ReservationResponse> {
-        let version = reservation.version.into();
-        WithETag::new(version, self.0.response(&caller.call(), reservation).await.with_warnings(warnings))
+    async fn undo(self, action: DeskAction) -> Result<WithETag<ReservationResponse>, ApiError> {
+        let Self { shared, call, reservation, stay, expect } = self;
+        shared.change(&call, Undo { reservation, stay, expect, action }).await
     }
 }

@@ -78,7 +78,9 @@ impl Api {
         #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         extension: Body<OptionExtend>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.extend(&caller, reservation, expect, Deadline::OfOption, extension.0.option_until).await
+        let until = extension.0.option_until;
+        let request = ExtendDeadline { reservation, deadline: Deadline::OfOption, until, expect };
+        self.0.change(&caller.call(), request).await
     }
 
     /// Extend the time to pay a deposit
@@ -96,24 +98,13 @@ impl Api {
         #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         extension: Body<DepositExtend>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        self.extend(&caller, reservation, expect, Deadline::OfDeposit, extension.0.deposit_due_on).await
+        let until = extension.0.deposit_due_on;
+        let request = ExtendDeadline { reservation, deadline: Deadline::OfDeposit, until, expect };
+        self.0.change(&caller.call(), request).await
     }
 }
 
 impl Api {
-    async fn extend(
-        &self,
-        caller: &SignedIn,
-        reservation: ReservationId,
-        expect: Option<u32>,
-        deadline: Deadline,
-        until: Date,
-    ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let request = ExtendDeadline { reservation, deadline, until, expect };
-        let found = self.0.call(&caller.call(), request).await?;
-        Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
-    }
-
     async fn list(
         &self,
         caller: &SignedIn,

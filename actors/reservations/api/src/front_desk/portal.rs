@@ -30,10 +30,7 @@ impl Api {
         #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         new: Body<PortalEntry>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let request = SetPortal { reservation, portal: Some(new.0), expect };
-        let call = caller.call();
-        let changed = self.0.call(&call, request).await?;
-        Ok(WithETag::new(changed.version.into(), self.0.response(&call, changed).await))
+        self.0.change(&caller.call(), SetPortal { reservation, portal: Some(new.0), expect }).await
     }
 
     /// Remove the portal of a reservation

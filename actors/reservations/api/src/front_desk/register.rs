@@ -114,7 +114,7 @@ impl Api {
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<Entry>>, ApiError> {
         let call = caller.call();
-        let arrivals = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
+        let arrivals = crate::nights(from.0, to.0);
         let cursors = self.0.cursors.of(&caller);
         let list = ("listRegister", hotel, arrivals);
         let after = cursors.decode(&list, cursor.0)?;
@@ -136,7 +136,7 @@ impl Api {
         /// The last date of arrival, included
         to: Parameter<edge::Date>,
     ) -> Result<Csv, ApiError> {
-        let arrivals = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
+        let arrivals = crate::nights(from.0, to.0);
         let file = spreadsheets::register::csv(&self.0.client, &caller.call(), hotel, arrivals, None).await;
         let (name, text) = file.map_err(api_types::failed)?;
         Ok(Csv { name, bytes: text.into() })
@@ -156,8 +156,7 @@ impl Api {
             }
             whole => whole.map_err(api_types::failed)?,
         };
-        let missing =
-            || Problem::new(&problem_types::NOT_FOUND).detail("The register has no entry for this stay.");
+        let missing = || ApiError::not_found("The register has no entry for this stay.");
         let entry = entries.into_iter().find(|entry| entry.stay == stay).ok_or_else(missing)?;
         Ok(WithETag::new(reservation.version.into(), entry.registration.into()))
     }

@@ -87,7 +87,7 @@ impl Api {
         to: Parameter<edge::Date>,
     ) -> Result<StreamedAri, ApiError> {
         let hotel = self.0.hotel(&caller.call(), hotel).await?.public();
-        let nights = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
+        let nights = crate::nights(from.0, to.0);
         let on_sale = || hotel.room_types.iter().filter(|room_type| room_type.active);
         let amounts = |room_type: &RoomType| {
             room_type.rate_plans.iter().filter(|plan| plan.active).count() * usize::from(room_type.sleeps)

@@ -92,7 +92,7 @@ impl Api {
         /// The last night, included
         to: Parameter<edge::Date>,
     ) -> Result<WithETag<Page<CalendarNight>>, ApiError> {
-        let nights = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
+        let nights = crate::nights(from.0, to.0);
         // It is read first, so that it is never newer than the nights.
         let version = self.0.call(&caller.call(), GetCalendarVersion { hotel }).await?;
         let found = self.0.call(&caller.call(), GetCalendar { hotel, room_type, nights }).await?;
@@ -146,7 +146,7 @@ impl Api {
         let mut items = Vec::new();
         let version = self.0.call(&call, GetCalendarVersion { hotel }).await?;
         let hotel = self.0.hotel(&call, hotel).await?;
-        let nights = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
+        let nights = crate::nights(from.0, to.0);
         let blocked = self.0.call(&call, GetBlockedRooms { hotel: hotel.id, nights }).await?;
         for room_type in &hotel.room_types {
             let found =

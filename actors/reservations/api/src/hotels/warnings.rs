@@ -21,8 +21,7 @@ pub(crate) fn of(hotel: &Hotel) -> Option<Vec<HotelWarning>> {
         position: (hotel.latitude, hotel.longitude),
         time_zone: &hotel.time_zone,
     });
-    let warnings = doubts
-        .into_iter()
-        .map(|doubt| HotelWarning { pointer: format!("/{}", doubt.field), detail: doubt.why });
-    Some(warnings.collect::<Vec<_>>()).filter(|warnings| !warnings.is_empty())
+    let warning =
+        |doubt: gazetteer::Doubt| HotelWarning { pointer: format!("/{}", doubt.field), detail: doubt.why };
+    crate::non_empty(doubts.into_iter().map(warning))
 }

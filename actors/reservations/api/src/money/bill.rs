@@ -32,9 +32,7 @@ impl Api {
             return Err(problem(Refusal::WrongStatus { status: found.status() }).into());
         }
         // The service has just verified the token.
-        let is_staff = caller.unverified_principal().is_some_and(|reader| {
-            contracts::staff_may(&reader, found.hotel, contracts::scope::RESERVATIONS_READ)
-        });
+        let is_staff = crate::is_staff(caller.unverified_principal().as_ref(), found.hotel);
         let wanted = payer.0.unwrap_or_else(|| Payer::Booker.to_string());
         let name = |one: &Payer| match one.stay() {
             Some(stay) => domain::StayId::new(reservation, stay).to_string(),
@@ -42,9 +40,7 @@ impl Api {
         };
         let named = found.folio.balances().into_keys().find(|one| name(one) == wanted);
         let Some(payer) = named.filter(|one| is_staff || *one == Payer::Booker) else {
-            return Err(Problem::new(&problem_types::NOT_FOUND)
-                .detail("The folio has no such payer.")
-                .into());
+            return Err(ApiError::not_found("The folio has no such payer."));
         };
         let company = match payer.company() {
             Some(company) => Some(
@@ -55,9 +51,7 @@ impl Api {
         let call = self.0.service_call().await?;
         let hotel = self.0.hotel(&call, found.hotel).await?;
         let bill = Bill { reservation: &found, hotel: &hotel, payer, company };
-        let rendered = bill.pdf(&self.0.client, &call, &self.0.links).await;
-        let bytes = rendered
-            .map_err(|failure| edge::api_error(failure, |_| Problem::new(&problem_types::INTERNAL)))?;
+        let bytes = bill.pdf(&self.0.client, &call, &self.0.links).await.map_err(crate::rendering_error)?;
         Ok(Pdf { name: bill.file_name(), bytes })
     }
 }

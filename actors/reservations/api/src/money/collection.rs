@@ -34,8 +34,7 @@ impl Api {
             Some(amount) => Some(self.0.money(&call, reservation, amount).await?),
             None => None,
         };
-        let found = self.0.call(&call, RequestPayment { reservation, amount, expect }).await?;
-        Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
+        self.0.change(&call, RequestPayment { reservation, amount, expect }).await
     }
 
     /// Charge the saved card
@@ -59,8 +58,7 @@ impl Api {
             Some(amount) => Some(self.0.money(&call, reservation, amount).await?),
             None => None,
         };
-        let found = self.0.call(&call, RetryCharge { reservation, amount, expect }).await?;
-        Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
+        self.0.change(&call, RetryCharge { reservation, amount, expect }).await
     }
 
     /// Waive unpaid fees
@@ -73,7 +71,6 @@ impl Api {
         #[oai(name = "If-Match")] Expected(expect): Expected,
         #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let found = self.0.call(&caller.call(), WaiveFees { reservation, expect }).await?;
-        Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
+        self.0.change(&caller.call(), WaiveFees { reservation, expect }).await
     }
 }

@@ -2,8 +2,8 @@
 
 use api_types::{Body, OptionalBody, Payer, Scoped, id, scope};
 use contracts::reservations::{
-    ExplainRefund, ExternalAmount, NewLine, PostLine, ReasonInput, RefundExplain, Reinstate, SplitLine,
-    WriteOff, WriteOffInput,
+    ExplainRefund, ExternalAmount, NewLine, PostLine, ReasonInput, RefundExplain, Reinstate, ReinstateRoom,
+    SplitLine, WriteOff, WriteOffInput,
 };
 use domain::input::{Amount, PositiveAmount};
 use domain::{ReservationId, StayId};
@@ -102,15 +102,9 @@ impl Api {
         part: Body<FolioLineSplit>,
     ) -> Result<WithETag<Folio>, ApiError> {
         let FolioLineSplit { amount, payer } = part.0;
-        let request = SplitLine {
-            reservation,
-            line: line_number.0,
-            amount,
-            payer: payer.map(|payer| payer.into_contract(reservation)).transpose()?,
-            expect,
-        };
-        let changed = self.0.call(&caller.call(), request).await?;
-        Ok(WithETag::new(changed.version.into(), changed.into()))
+        let payer = payer.map(|payer| payer.into_contract(reservation)).transpose()?;
+        let request = SplitLine { reservation, line: line_number.0, amount, payer, expect };
+        self.0.call(&caller.call(), request).await.map(Folio::with_etag)
     }
 
     /// Explain a refund
@@ -136,7 +130,7 @@ impl Api {
         let refused = |refusal| problem_at("/beyond_credit", refusal);
         let found =
             self.0.client.call(&call, request).await.map_err(|failure| edge::api_error(failure, refused))?;
-        Ok(WithETag::new(found.version.into(), self.0.response(&call, found).await))
+        Ok(self.0.with_etag(&call, found).await)
     }
 
     /// Correct an amount of a portal or a former system
@@ -159,8 +153,7 @@ impl Api {
     ) -> Result<WithETag<Folio>, ApiError> {
         let ExternalAmountCorrect { kind, amount } = new.0;
         let request = PostLine { expect, ..PostLine::new(reservation, NewLine::External { kind, amount }) };
-        let changed = self.0.call(&caller.call(), request).await?.reservation;
-        Ok(WithETag::new(changed.version.into(), changed.into()))
+        Ok(Folio::with_etag(self.0.call(&caller.call(), request).await?.reservation))
     }
 
     /// Reinstate one cancelled room
@@ -177,14 +170,10 @@ impl Api {
         #[oai(name = "If-Match")] Expected(expect): Expected,
         #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// The id that the room had
-        #[oai(name = "stay_id")]
-        id::Path(stay): id::Path<StayId>,
+        id::Path(stay_id): id::Path<StayId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let stay = api_types::stay_in_path(reservation, stay)?;
-        let (call, expect) = (caller.call(), expect);
-        let found =
-            self.0.call(&call, contracts::reservations::ReinstateRoom { reservation, stay, expect }).await?;
-        Ok(WithETag::new(found.version.into(), self.0.response(&call, found).await))
+        let stay = api_types::stay_in_path(reservation, stay_id)?;
+        self.0.change(&caller.call(), ReinstateRoom { reservation, stay, expect }).await
     }
 
     /// Reinstate a cancelled reservation
@@ -206,9 +195,6 @@ impl Api {
         #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         why: OptionalBody<ReasonInput>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let request = Reinstate { reservation, reason: why.0.reason, expect };
-        let call = caller.call();
-        let found = self.0.call(&call, request).await?;
-        Ok(WithETag::new(found.version.into(), self.0.response(&call, found).await))
+        self.0.change(&caller.call(), Reinstate { reservation, reason: why.0.reason, expect }).await
     }
 }

@@ -5,6 +5,7 @@ use contracts::reservations::{
     self, Buyer, GetInvoice, GetReservation, InvoiceDocument, InvoiceStatus, IssueCreditNote, IssueInvoice,
     LineNumbers, ListInvoices, ListReservationInvoices,
 };
+use data_encoding::HEXLOWER;
 use domain::input::{Amount, Language, PaymentDays};
 use domain::{CompanyId, HotelId, InvoiceId, Percent, ReservationId};
 use edge::{
@@ -18,8 +19,7 @@ use protocol::Timestamp;
 
 use super::folio_lines::books_filter;
 use crate::{Shared, Tag};
-use ::reservations::invoice_xml;
-use ::reservations::{Described, described, invoice_file_name, invoice_pdf};
+use ::reservations::{Described, described, invoice_file_name, invoice_pdf, invoice_xml};
 
 pub(crate) struct Api(pub Shared);
 
@@ -204,7 +204,7 @@ impl From<InvoiceStatus> for Invoice {
             net_amount: vat.net,
             amount: vat.amount,
         };
-        let hexadecimal = |hash: [u8; 32]| hash.map(|byte| format!("{byte:02x}")).concat();
+
         Self {
             id: Id(content.id),
             number: content.number.clone(),
@@ -230,10 +230,10 @@ impl From<InvoiceStatus> for Invoice {
             open: Money::new(open, content.currency),
             cancels_id: content.cancels.as_ref().map(|invoice| Id(invoice.id)),
             credit_note_id: credit_note.map(|note| Id(note.id)),
-            hash: hexadecimal(invoice.hash),
+            hash: HEXLOWER.encode(&invoice.hash),
             test: content.is_test,
             tax_document: !content.is_bill && !content.seller.vat_id.is_empty(),
-            previous_hash: hexadecimal(content.previous_hash),
+            previous_hash: HEXLOWER.encode(&content.previous_hash),
             updated_at: updated_at.into(),
             buyer: invoice.buyer().cloned().map(Into::into),
         }
@@ -290,13 +290,9 @@ impl Api {
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Invoice>>, ApiError> {
-        let request = ListReservationInvoices { reservation };
-        let found = self.0.call(&caller.call(), request).await?;
-        Ok(Json(
-            paging
-                .page(&self.0.cursors, limit.0, found, |status| status.invoice.content.id)?
-                .map(Invoice::from),
-        ))
+        let invoices = self.0.call(&caller.call(), ListReservationInvoices { reservation }).await?;
+        let page = paging.page(&self.0.cursors, limit.0, invoices, |status| status.invoice.content.id)?;
+        Ok(Json(page.map(Invoice::from)))
     }
 
     /// List the invoices of a hotel
@@ -347,7 +343,7 @@ impl Api {
         #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         #[oai(name = "invoice_id")] id::Path(invoice): id::Path<InvoiceId>,
     ) -> Result<WithETag<Invoice>, ApiError> {
-        let status = self.read(&caller, invoice).await?.status;
+        let status = self.0.call(&caller.call(), GetInvoice { invoice }).await?.status;
         Ok(WithETag::new(status.version(), status.into()))
     }
 
@@ -360,12 +356,11 @@ impl Api {
         #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         #[oai(name = "invoice_id")] id::Path(invoice): id::Path<InvoiceId>,
     ) -> Result<Pdf, ApiError> {
-        let InvoiceDocument { status, issued, letterhead } = self.read(&caller, invoice).await?;
+        let InvoiceDocument { status, issued, letterhead } =
+            self.0.call(&caller.call(), GetInvoice { invoice }).await?;
         let call = self.0.service_call().await?;
         let rendered = invoice_pdf(&self.0.client, &call, &status.invoice, &issued, &letterhead).await;
-        let bytes = rendered.map_err(|failure| {
-            edge::api_error(failure, |_| edge::Problem::new(&edge::problem_types::INTERNAL))
-        })?;
+        let bytes = rendered.map_err(crate::rendering_error)?;
         Ok(Pdf { name: invoice_file_name(&status.invoice) + ".pdf", bytes })
     }
 
@@ -378,11 +373,12 @@ impl Api {
         #[oai(scope = "scope::INVOICES_READ", scope = "scope::RESERVATIONS_READ")] caller: SignedIn,
         #[oai(name = "invoice_id")] id::Path(invoice): id::Path<InvoiceId>,
     ) -> Result<Xml, ApiError> {
-        let InvoiceDocument { status, issued, .. } = self.read(&caller, invoice).await?;
+        let InvoiceDocument { status, issued, .. } =
+            self.0.call(&caller.call(), GetInvoice { invoice }).await?;
         let Some(xml) = invoice_xml(&status.invoice, &issued) else {
             let why = "This document has no XML, because it names no buyer or the hotel had no `vat_id`. Get its PDF, or issue a full \
                        invoice.";
-            return Err(edge::Problem::new(&edge::problem_types::NOT_FOUND).detail(why).into());
+            return Err(ApiError::not_found(why));
         };
         Ok(Xml { name: invoice_file_name(&status.invoice) + ".xml", bytes: xml.into_bytes() })
     }
@@ -399,12 +395,6 @@ impl Api {
         #[oai(name = "invoice_id")] id::Path(invoice): id::Path<InvoiceId>,
     ) -> Result<Created<Invoice>, ApiError> {
         Ok(created(self.0.call(&caller.call(), IssueCreditNote { invoice, expect }).await?))
-    }
-}
-
-impl Api {
-    async fn read(&self, caller: &SignedIn, invoice: InvoiceId) -> Result<InvoiceDocument, ApiError> {
-        self.0.call(&caller.call(), GetInvoice { invoice }).await
     }
 }
 

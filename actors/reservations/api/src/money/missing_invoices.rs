@@ -91,9 +91,7 @@ impl Api {
         let call = caller.call().masked();
         let found = self.0.call(&call, GetReservation { reservation }).await?;
         // The service has just verified the token.
-        let is_staff = caller.unverified_principal().is_some_and(|reader| {
-            contracts::staff_may(&reader, found.hotel, contracts::scope::RESERVATIONS_READ)
-        });
+        let is_staff = crate::is_staff(caller.unverified_principal().as_ref(), found.hotel);
         if !is_staff {
             return Err(crate::problem(reservations::Refusal::NotYourHotel).into());
         }

@@ -56,8 +56,7 @@ impl Api {
     ) -> Result<WithETag<Folio>, ApiError> {
         let payer = moved.0.payer.into_contract(reservation)?;
         let request = MoveLines { reservation, lines: moved.0.line_numbers, payer, expect };
-        let changed = self.0.call(&caller.call(), request).await?;
-        Ok(WithETag::new(changed.version.into(), changed.into()))
+        self.0.call(&caller.call(), request).await.map(Folio::with_etag)
     }
 
     /// Set the payers of new charges
@@ -79,7 +78,6 @@ impl Api {
         let FolioRoutingCreate { room_charges, other_charges, move_lines } = new.0;
         let routing = Routing { rooms: room_charges.into(), others: other_charges.into() };
         let request = SetRouting { reservation, routing, moves_lines: move_lines, expect };
-        let changed = self.0.call(&caller.call(), request).await?;
-        Ok(WithETag::new(changed.version.into(), changed.into()))
+        self.0.call(&caller.call(), request).await.map(Folio::with_etag)
     }
 }

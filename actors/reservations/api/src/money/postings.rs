@@ -244,6 +244,6 @@ pub(super) fn problem_at(pointer: &str, refusal: Refusal) -> Problem {
 /// The line as the folio shows it, with the version of the reservation.
 pub(super) fn created(PostedLine { reservation, number }: PostedLine) -> Created<FolioLine> {
     let location = format!("/v1/reservations/{}/folio/lines/{number}", reservation.id);
-    let version = reservation.version.into();
-    Created::new(location, version, Folio::from(reservation).lines.swap_remove(number as usize - 1))
+    let WithETag { etag, value: mut folio } = Folio::with_etag(reservation);
+    Created { location, etag, value: folio.lines.swap_remove(number as usize - 1) }
 }

@@ -2,11 +2,12 @@
 
 use api_types::{Body, Money, OptionalBody, Schema, Scoped, id};
 use contracts::reservations::{
-    self, AddStays, CHANGE_OFFER_CHARS_MAX, CancelRoom, ChangeStay, GetReservation, Quote, StayChange,
-    WithdrawChange,
+    AddStays, CHANGE_OFFER_CHARS_MAX, CancelRoom, ChangeStatus, ChangeStay, ChangedReservation,
+    GetReservation, Quote, Reservation, StayChange, WithdrawChange,
 };
 use domain::{ReservationId, StayId};
 use edge::{ApiError, ClientAddress, Created, Expected, SignedIn, WithETag};
+use group::Call;
 use input::{Input, Text};
 use poem_openapi::param::Query as Parameter;
 use poem_openapi::{Object, OpenApi};
@@ -50,7 +51,7 @@ struct StayCancel {
 pub struct StayChangeResponse {
     /// `preview` for a dry run; `awaiting_payment` while the rooms of both stays are held; `done` when the reservation has the new
     /// stay.
-    pub status: Schema<reservations::ChangeStatus>,
+    pub status: Schema<ChangeStatus>,
     /// The check-in date of the new stay.
     pub check_in: edge::Date,
     /// The check-out date of the new stay.
@@ -132,17 +133,16 @@ impl Api {
         change: Body<ReservationChange>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let ReservationChange { offer, fee, keep_price } = change.0;
-        let quote = self.quote(reservation, &offer)?;
+        let quote = self.0.open_change_offer(reservation, &offer)?;
         let change = ChangeStay { expect, penalty: fee, keep_price, ..ChangeStay::new(reservation, quote) };
         let call = caller.call();
         if dry_run.0 {
-            return self.previewed(&caller, self.0.preview(&call, change).await?).await;
+            return self.0.previewed(&call, self.0.preview(&call, change).await?).await;
         }
         let address = (&self.0.visitor_limits, ClientAddress::of(request));
-        match changes::change_stay(&self.0.client, &call, address, change).await {
-            Ok(changed) => Ok(self.response(&caller, changed.reservation, changed.change).await),
-            Err(failure) => Err(api_types::failed(failure)),
-        }
+        let changed = changes::change_stay(&self.0.client, &call, address, change).await;
+        let changed = changed.map_err(api_types::failed)?;
+        Ok(self.0.with_change(&call, changed.reservation, changed.change).await)
     }
 
     /// Add rooms
@@ -160,11 +160,8 @@ impl Api {
         new: Body<ChosenOffers>,
     ) -> Result<Created<ReservationResponse>, ApiError> {
         let (quote, guest_names) = self.0.open_offers(new.0)?;
-        let call = caller.call();
-        let added = self.0.call(&call, AddStays { reservation, quote, guest_names, expect }).await?;
-        let location = format!("/v1/reservations/{reservation}");
-        let version = added.version.into();
-        Ok(Created::new(location, version, self.0.response(&call, added).await))
+        let added = self.0.call(&caller.call(), AddStays { reservation, quote, guest_names, expect }).await?;
+        Ok(self.0.created(&caller.call(), added).await)
     }
 
     /// Cancel one room
@@ -183,28 +180,21 @@ impl Api {
         #[oai(name = "If-Match")] Expected(expect): Expected,
         #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         /// The room, from `stays`
-        #[oai(name = "stay_id")]
-        id::Path(stay): id::Path<StayId>,
+        id::Path(stay_id): id::Path<StayId>,
         /// If true, nothing changes: the response shows the cost
         #[oai(default)]
         dry_run: Parameter<bool>,
         cancellation: OptionalBody<StayCancel>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let stay = api_types::stay_in_path(reservation, stay)?;
+        let stay = api_types::stay_in_path(reservation, stay_id)?;
         let call = caller.call();
-        let cancel = CancelRoom {
-            reservation,
-            expect,
-            stay,
-            penalty: cancellation.0.fee,
-            refunds_at_day_end: cancellation.0.refund_at_day_end,
-        };
+        let StayCancel { fee: penalty, refund_at_day_end: refunds_at_day_end } = cancellation.0;
+        let cancel = CancelRoom { reservation, expect, stay, penalty, refunds_at_day_end };
         if dry_run.0 {
-            return self.previewed(&caller, self.0.preview(&call, cancel).await?).await;
+            return self.0.previewed(&call, self.0.preview(&call, cancel).await?).await;
         }
-        let changed = self.0.client.call(&call, cancel).await;
-        let changed = changed.map_err(api_types::failed)?;
-        Ok(self.response(&caller, changed.reservation, changed.change).await)
+        let changed = self.0.call(&call, cancel).await?;
+        Ok(self.0.with_change(&call, changed.reservation, changed.change).await)
     }
 
     /// Give up a change that is not paid
@@ -221,17 +211,20 @@ impl Api {
         #[oai(name = "If-Match")] Expected(expect): Expected,
         #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let found = self.0.call(&caller.call(), WithdrawChange { reservation, expect }).await?;
-        Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
+        self.0.change(&caller.call(), WithdrawChange { reservation, expect }).await
     }
 }
 
-impl Api {
+impl Shared {
     /// The quote of an offer: for a change of this reservation, or for a new one.
-    pub(super) fn quote(&self, reservation: ReservationId, offer: &str) -> Result<Quote, ApiError> {
-        let quote = match self.0.offers.unpack(&use_cases::offers::CHANGE, offer) {
+    pub(super) fn open_change_offer(
+        &self,
+        reservation: ReservationId,
+        offer: &str,
+    ) -> Result<Quote, ApiError> {
+        let quote = match self.offers.unpack(&use_cases::offers::CHANGE, offer) {
             Some(found) => (found.change_of == reservation).then_some(found.new_stay),
-            None => self.0.offers.unpack(&use_cases::offers::NEW, offer),
+            None => self.offers.unpack(&use_cases::offers::NEW, offer),
         };
         quote.ok_or_else(|| {
             ApiError::invalid("/offer", "not-an-offer", "not a valid offer for this reservation")
@@ -241,24 +234,22 @@ impl Api {
     /// A dry run shows the change beside the reservation as it is.
     async fn previewed(
         &self,
-        caller: &SignedIn,
-        changed: reservations::ChangedReservation,
+        call: &Call,
+        changed: ChangedReservation,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let stored =
-            self.0.call(&caller.call(), GetReservation { reservation: changed.reservation.id }).await?;
-        let change =
-            StayChange { status: reservations::ChangeStatus::Preview, expires_at: None, ..changed.change };
-        Ok(self.response(caller, stored, change).await)
+        let stored = self.call(call, GetReservation { reservation: changed.reservation.id }).await?;
+        let change = StayChange { status: ChangeStatus::Preview, expires_at: None, ..changed.change };
+        Ok(self.with_change(call, stored, change).await)
     }
 
-    pub(super) async fn response(
+    pub(super) async fn with_change(
         &self,
-        caller: &SignedIn,
-        reservation: reservations::Reservation,
+        call: &Call,
+        reservation: Reservation,
         change: StayChange,
     ) -> WithETag<ReservationResponse> {
-        let version = reservation.version.into();
-        let response = self.0.response(&caller.call(), reservation).await;
-        WithETag::new(version, ReservationResponse { change: Some(change.into()), ..response })
+        let mut response = self.with_etag(call, reservation).await;
+        response.value.change = Some(change.into());
+        response
     }
 }

@@ -7,6 +7,7 @@ use edge::{ApiError, Expected, Problem, SignedIn, WithETag, problem_types};
 use group::Failure;
 use input::{Code, Input, Shape};
 use poem_openapi::OpenApi;
+use use_cases::confirmation::confirm;
 
 use super::response::ReservationResponse;
 use crate::reservation::enquiries::with_enquiry_url;
@@ -61,17 +62,8 @@ impl Api {
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let ReservationConfirm { email_code: code, by_transfer } = proof.0;
         let call = caller.call();
-        let found = use_cases::confirmation::confirm(
-            &self.0.client,
-            &call,
-            &call,
-            reservation,
-            code,
-            by_transfer,
-            expect,
-        )
-        .await;
-        let found = match found {
+        let client = &self.0.client;
+        let found = match confirm(client, &call, &call, reservation, code, by_transfer, expect).await {
             Err(Failure::Refused(refusal)) if refusal.invites_enquiry() => {
                 let hotel = self.0.call(&call, GetReservation { reservation }).await?.hotel;
                 return Err(with_enquiry_url(crate::problem(refusal).into(), hotel));
@@ -80,7 +72,7 @@ impl Api {
         };
         match obstacle(&found, code.is_some()) {
             Some(problem) => Err(problem.into()),
-            None => Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await)),
+            None => Ok(self.0.with_etag(&caller.call(), found).await),
         }
     }
 }

@@ -3,6 +3,7 @@
 use api_types::{Balance, Id, Payer, RoutingPayer, Schema, Tax};
 use contracts::reservations::{self, FolioItem, Reservation, WriteOffKind};
 use domain::{InvoiceId, PaymentId, ReservationId, StayId};
+use edge::WithETag;
 use guest_texts::Locale;
 use poem_openapi::{Enum, Object};
 
@@ -123,22 +124,14 @@ pub struct FolioReduction {
     pub amount: i64,
 }
 
-impl From<Reservation> for Folio {
-    fn from(reservation: Reservation) -> Self {
-        Self::new(&reservation, true)
-    }
-}
-
 impl Folio {
-    /// The folio for a caller whose token the query has verified. Only staff reads the lines that the guests of the rooms pay.
-    pub(crate) fn shown_to(caller: Option<protocol::Principal>, reservation: &Reservation) -> Self {
-        let is_staff = caller.is_some_and(|caller| {
-            contracts::staff_may(&caller, reservation.hotel, contracts::scope::RESERVATIONS_READ)
-        });
-        Self::new(reservation, is_staff)
+    /// The folio for staff, with the version of its reservation.
+    pub(crate) fn with_etag(reservation: Reservation) -> WithETag<Self> {
+        WithETag::new(reservation.version.into(), Self::new(&reservation, true))
     }
 
-    fn new(reservation: &Reservation, is_staff: bool) -> Self {
+    /// Only staff reads the lines that the guests of the rooms pay.
+    pub(crate) fn new(reservation: &Reservation, is_staff: bool) -> Self {
         let shows = |payer: reservations::Payer| is_staff || payer.stay().is_none();
         let balance = Balance::new(reservation.folio.balance(), reservation.currency);
         let line = |(number, line): (u32, &reservations::FolioLine)| {
@@ -202,7 +195,7 @@ impl FolioLine {
         Self {
             line_number: number,
             kind,
-            reduces: (!line.reduces.is_empty()).then(|| line.reduces.iter().map(share).collect()),
+            reduces: crate::non_empty(line.reduces.iter().map(share)),
             replaces_line_number: line.replaces,
             reason: None,
             date: api_types::date(line.date),
@@ -222,10 +215,9 @@ impl FolioLine {
             moved_from_line_number: line.moved_from,
             split_from_line_number: line.split_from,
             liability: line.liability.map(api_types::Schema),
-            write_off_kind: if let FolioItem::WriteOff { kind } = line.item {
-                Some(kind.into())
-            } else {
-                None
+            write_off_kind: match line.item {
+                FolioItem::WriteOff { kind } => Some(kind.into()),
+                _ => None,
             },
             reverses_line_number: line.reverses,
             reference: line.reference.map(|reference| reference.text),

@@ -71,9 +71,7 @@ impl Api {
                 return Err(Box::pin(self.hold_error(&caller.call(), &quote, failure)).await);
             }
         };
-        let location = format!("/v1/reservations/{}", held.id);
-        let version = held.version.into();
-        Ok(Created::new(location, version, self.0.response(&caller.call(), held).await))
+        Ok(self.0.created(&caller.call(), held).await)
     }
 
     /// List reservations
@@ -127,7 +125,8 @@ impl Api {
         let filters = ("listReservations", ListReservations { limit: 0, ..listing.clone() });
         let cursors = self.0.cursors.of(&caller);
         listing.after = cursors.decode::<Position>(&filters, cursor.0)?;
-        let pages = self.list_pages(&caller.call(), listing).await?;
+        let pages = self.0.client.call_available_shards(&caller.call(), listing).await;
+        let pages = pages.map_err(api_types::failed)?;
         let (found, next) = merge_pages(pages.replies, limit.0.get());
         let next_cursor = next.map(|next| cursors.encode(&filters, &next));
         Ok(Json(Page {
@@ -150,7 +149,7 @@ impl Api {
         key: Parameter<Option<String>>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let found = self.find(&caller, reservation, key.0).await?;
-        Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
+        Ok(self.0.with_etag(&caller.call(), found).await)
     }
 
     /// Get the folio of a reservation
@@ -168,7 +167,8 @@ impl Api {
     ) -> Result<WithETag<Folio>, ApiError> {
         let reader = caller.unverified_principal().filter(|_| key.0.is_none());
         let found = self.find(&caller, reservation, key.0).await?;
-        Ok(WithETag::new(found.version.into(), Folio::shown_to(reader, &found)))
+        let is_staff = crate::is_staff(reader.as_ref(), found.hotel);
+        Ok(WithETag::new(found.version.into(), Folio::new(&found, is_staff)))
     }
 
     /// Change guest details or special requests
@@ -191,10 +191,8 @@ impl Api {
         };
         let expect = expected.or(found.as_ref().map(|found| found.version));
         let invoice_address = found.as_ref().and_then(|found| found.booker.details.invoice.clone());
-        let change = api_types::patched(
-            ReservationUpdate { invoice_address, ..<ReservationUpdate as input::Input>::blank() },
-            &body,
-        )?;
+        let stored = ReservationUpdate { invoice_address, ..<ReservationUpdate as input::Input>::blank() };
+        let change = api_types::patched(stored, &body)?;
         let requests = body.sent("requests", change.requests);
         let mut details = DetailsChange {
             arrival: body.sent("arrival_time", change.arrival_time),
@@ -210,11 +208,8 @@ impl Api {
         }
         let guest = body.sent("guest", change.guest).zip(found);
         let guest = guest.map(|(guest, found)| change_guest(&guest, found.booker.guest, &mut details));
-        let changed = self
-            .0
-            .call(&call, UpdateReservation { reservation: id, expect, guest, requests, details, guest_names })
-            .await?;
-        Ok(WithETag::new(changed.version.into(), self.0.response(&caller.call(), changed).await))
+        let request = UpdateReservation { reservation: id, expect, guest, requests, details, guest_names };
+        self.0.change(&call, request).await
     }
 
     /// Cancel a reservation
@@ -232,11 +227,8 @@ impl Api {
         #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
         cancellation: OptionalBody<ReservationCancel>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let call = caller.call();
         let ReservationCancel { fee: penalty, refund_at_day_end: refunds_at_day_end } = cancellation.0;
-        let cancelled =
-            self.0.call(&call, Cancel { reservation, expect, penalty, refunds_at_day_end }).await?;
-        Ok(WithETag::new(cancelled.version.into(), self.0.response(&caller.call(), cancelled).await))
+        self.0.change(&caller.call(), Cancel { reservation, expect, penalty, refunds_at_day_end }).await
     }
 
     /// Get the confirmation as PDF
@@ -315,9 +307,7 @@ impl Api {
         #[oai(name = "If-Match")] Expected(expect): Expected,
         #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let call = caller.call();
-        let changed = self.0.call(&call, SendLink { reservation, expect }).await?;
-        Ok(WithETag::new(changed.version.into(), self.0.response(&caller.call(), changed).await))
+        self.0.change(&caller.call(), SendLink { reservation, expect }).await
     }
 
     /// Turn off the guest's links
@@ -351,14 +341,6 @@ impl Api {
             Some(tag) => self.0.call(&caller.call(), GetReservationByLink { reservation, tag }).await,
             None => self.0.call(&caller.call(), GetReservation { reservation }).await,
         }
-    }
-
-    async fn list_pages(
-        &self,
-        call: &Call,
-        listing: ListReservations,
-    ) -> Result<group::Partial<contracts::reservations::ReservationPage>, ApiError> {
-        self.0.client.call_available_shards(call, listing).await.map_err(api_types::failed)
     }
 
     /// The problem of a failed hold, with alternatives if the offer is not available any more.

@@ -13,7 +13,6 @@ use input::{Faults, Input, Text};
 use poem_openapi::OpenApi;
 use poem_openapi::param::Query as Parameter;
 
-use super::change;
 use super::response::ReservationResponse;
 use crate::{Shared, Tag, problem};
 
@@ -61,9 +60,8 @@ impl Api {
         dry_run: Parameter<bool>,
         agreed: Body<PriceAgreement>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let changes = change::Api(self.0.clone());
         let PriceAgreement { amount, per, stay_id, offer } = agreed.0;
-        let quote = offer.map(|offer| changes.quote(reservation, &offer)).transpose()?;
+        let quote = offer.map(|offer| self.0.open_change_offer(reservation, &offer)).transpose()?;
         let named = stay_id.map(|id| api_types::stay_in_body(reservation, id, "/stay_id")).transpose()?;
         let stay = quote.as_ref().map_or(named, |quote| quote.changed_room);
         let price = per.price(amount);
@@ -74,7 +72,7 @@ impl Api {
         {
             // The first attempt has set this price.
             Err(Failure::Refused(Refusal::NothingChanges)) if is_retry => {
-                return Ok(WithETag::new(found.version.into(), self.0.response(&call, found).await));
+                return Ok(self.0.with_etag(&call, found).await);
             }
             preview => preview.map_err(api_types::failed)?,
         };
@@ -82,12 +80,11 @@ impl Api {
             if expect.is_some_and(|version| version != found.version) {
                 return Err(problem(Refusal::Changed).into());
             }
-            return Ok(changes.response(&caller, found, preview).await);
+            return Ok(self.0.with_change(&call, found, preview).await);
         }
-        let quote = preview.quote;
-        let command =
-            ChangeStay { reservation, expect, quote, penalty: None, address: None, keep_price: false };
+
+        let command = ChangeStay { expect, ..ChangeStay::new(reservation, preview.quote) };
         let changed = self.0.call(&call, command).await?;
-        Ok(changes.response(&caller, changed.reservation, changed.change).await)
+        Ok(self.0.with_change(&call, changed.reservation, changed.change).await)
     }
 }

@@ -7,6 +7,8 @@ use contracts::reservations::{self, BookingNumber, ChangeOffer, InvoiceAddress, 
 use domain::{
     BlockId, CompanyId, Date, GuestId, HotelId, PaymentId, RatePlanId, ReservationId, RoomTypeId, StayId,
 };
+use edge::WithETag;
+use group::Call;
 use poem_openapi::Object;
 use protocol::Timestamp;
 use token::Seal;
@@ -15,7 +17,7 @@ use use_cases::offers;
 use super::change::StayChangeResponse;
 use super::stays::{OfferPart, ReservationStay, stays};
 use super::terms::{CancellationTerms, OfferPayment, ReservationPayment};
-use crate::ReservationStatus;
+use crate::{ReservationStatus, Shared, non_empty};
 
 /// A room type at a rate plan that is available for the whole stay, or a combination of different rooms.
 #[derive(Debug, Clone, Object)]
@@ -100,7 +102,7 @@ impl OfferItem {
             check_out: api_types::date(quote.stay.check_out()),
             rooms: quote.rooms,
             guests: quote.guests,
-            children: children(quote),
+            children: non_empty(quote.children.clone()),
             nightly: nightly(quote, |_| None),
             savings: (quote.savings > 0).then(|| Money::new(quote.savings, quote.currency)),
             company_total: (quote.company_total() > 0)
@@ -112,7 +114,7 @@ impl OfferItem {
             taxes_at_hotel: taxes_at_hotel(quote),
             cancellation: quote.into(),
             payment: quote.into(),
-            parts: (!quote.combined.is_empty()).then(|| quote.combined.iter().map(OfferPart::from).collect()),
+            parts: non_empty(quote.combined.iter().map(OfferPart::from)),
             meal_plan: quote.meal_plan.map(Into::into),
             time_zone: quote.time_zone.clone(),
             offer: sealed,
@@ -129,13 +131,8 @@ fn nightly(quote: &Quote, room_type_on: impl Fn(Date) -> Option<RoomTypeId>) -> 
     quote.priced_nights().map(nightly).collect()
 }
 
-fn children(quote: &Quote) -> Option<Vec<u8>> {
-    Some(quote.children.clone()).filter(|children| !children.is_empty())
-}
-
 fn taxes_at_hotel(quote: &Quote) -> Option<Vec<TaxAtHotel>> {
-    let taxes = || quote.taxes_at_hotel.iter().cloned().map(TaxAtHotel::from).collect();
-    (!quote.taxes_at_hotel.is_empty()).then(taxes)
+    non_empty(quote.taxes_at_hotel.iter().cloned().map(TaxAtHotel::from))
 }
 
 /// The state of the refunds.
@@ -303,12 +300,21 @@ pub enum Warning {
     NotApplied,
 }
 
-impl ReservationResponse {
-    pub(crate) fn with_warnings(self, warnings: impl IntoIterator<Item = Warning>) -> Self {
-        let warnings: Vec<_> = warnings.into_iter().map(|code| ReservationWarning { code }).collect();
-        Self { warnings: Some(warnings).filter(|warnings| !warnings.is_empty()), ..self }
+impl Shared {
+    /// A reservation in a response, with its version and its warnings.
+    pub(crate) async fn with_warnings(
+        &self,
+        call: &Call,
+        reservation: Reservation,
+        warnings: Vec<Warning>,
+    ) -> WithETag<ReservationResponse> {
+        let mut response = self.with_etag(call, reservation).await;
+        response.value.warnings = non_empty(warnings.into_iter().map(|code| ReservationWarning { code }));
+        response
     }
+}
 
+impl ReservationResponse {
     pub(crate) fn new(reservation: Reservation, now: Timestamp, is_staff: bool) -> Self {
         let refund_if_cancelled_now = reservation.refund_at(now).into();
         let payment = ReservationPayment::new(&reservation, now);
@@ -341,11 +347,15 @@ impl ReservationResponse {
             currency: quote.currency.to_string(),
         };
         let waiting = reservation.accepted_payments().filter(|payment| is_staff && payment.unexplained > 0);
-        let unexplained_refunds: Vec<_> = waiting.map(unexplained).collect();
+        let unexplained_refunds = non_empty(waiting.map(unexplained));
         let (id, created_at) = (reservation.id, reservation.created_at());
         let test = reservation.origin.is_test();
         let contracts::reservations::Booker { guest, details, .. } = reservation.booker;
         let money = |amount| Money::new(amount, quote.currency);
+        let event = |entry: &reservations::TimelineEntry| TimelineEntry {
+            stay_id: entry.stay.map(|stay| Id(StayId::new(id, stay))),
+            ..TimelineEntry::new(entry.at, entry.event.into_str())
+        };
         let refund = refund.map(|refund| RefundResponse {
             amount: refund.amount,
             currency: quote.currency.to_string(),
@@ -364,7 +374,7 @@ impl ReservationResponse {
             check_out: api_types::date(dates.check_out()),
             rooms: quote.rooms,
             guests: quote.guests,
-            children: children(&quote),
+            children: non_empty(quote.children.clone()),
             guest: ReservationGuest {
                 name: guest.name,
                 email: guest.email,
@@ -392,7 +402,7 @@ impl ReservationResponse {
             paid: money(totals.paid),
             balance: Balance::new(totals.balance, quote.currency),
             payout_due: (payout_due > 0).then(|| money(payout_due)),
-            unexplained_refunds: Some(unexplained_refunds).filter(|refunds| !refunds.is_empty()),
+            unexplained_refunds,
             payment_id,
             hold_expires_at,
             option_until: reservation.terms.option_until.map(api_types::date),
@@ -407,14 +417,7 @@ impl ReservationResponse {
             departed_on,
             refund,
             change,
-            timeline: reservation
-                .timeline
-                .iter()
-                .map(|entry| TimelineEntry {
-                    stay_id: entry.stay.map(|stay| Id(StayId::new(id, stay))),
-                    ..TimelineEntry::new(entry.at, entry.event.into_str())
-                })
-                .collect(),
+            timeline: reservation.timeline.iter().map(event).collect(),
             time_zone: quote.time_zone.clone(),
             created_at: created_at.into(),
             updated_at: reservation.updated_at.into(),

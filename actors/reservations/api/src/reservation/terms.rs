@@ -75,12 +75,11 @@ pub struct ScheduledCharge {
 }
 
 fn later(charges: &[reservations::ScheduledCharge], currency: Currency) -> Option<Vec<ScheduledCharge>> {
-    let charges = charges.iter().map(|charge| ScheduledCharge {
+    crate::non_empty(charges.iter().map(|charge| ScheduledCharge {
         at: charge.at.into(),
         amount: charge.amount,
         currency: currency.to_string(),
-    });
-    Some(charges.collect::<Vec<_>>()).filter(|charges| !charges.is_empty())
+    }))
 }
 
 impl From<&Quote> for OfferPayment {

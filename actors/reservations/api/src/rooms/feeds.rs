@@ -88,13 +88,10 @@ impl Api {
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Closure>>, ApiError> {
-        let nights = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
+        let nights = crate::nights(from.0, to.0);
         let found = self.0.call(&caller.call(), ListClosures { hotel, nights, rooms: None }).await?;
-        Ok(Json(
-            paging
-                .page(&self.0.cursors, limit.0, found, |one| (one.feed, one.nights.from))?
-                .map(Closure::from),
-        ))
+        let page = paging.page(&self.0.cursors, limit.0, found, |one| (one.feed, one.nights.from))?;
+        Ok(Json(page.map(Closure::from)))
     }
 
     /// Make a reservation of a closure
@@ -113,11 +110,8 @@ impl Api {
         #[oai(name = "feed_id")] id::Path(feed): id::Path<FeedId>,
         new: Body<ClosureStay>,
     ) -> Result<Created<ReservationResponse>, ApiError> {
-        let stay = new.0;
-        let booked = self.0.call(&caller.call(), BookClosure { hotel, feed, stay }).await?;
-        let location = format!("/v1/reservations/{}", booked.id);
-        let version = booked.version.into();
-        Ok(Created::new(location, version, self.0.response(&caller.call(), booked).await))
+        let booked = self.0.call(&caller.call(), BookClosure { hotel, feed, stay: new.0 }).await?;
+        Ok(self.0.created(&caller.call(), booked).await)
     }
 
     /// Dismiss the tasks of a calendar feed

@@ -56,7 +56,6 @@ impl Api {
             room: other_room_id,
             from: other_from,
         };
-        let found = self.0.call(&caller.call(), SwapRooms { one, other }).await?;
-        Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
+        self.0.change(&caller.call(), SwapRooms { one, other }).await
     }
 }

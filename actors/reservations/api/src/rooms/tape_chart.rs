@@ -96,7 +96,7 @@ impl Api {
         /// The last night, included
         to: Parameter<edge::Date>,
     ) -> Result<Json<TapeChart>, ApiError> {
-        let nights = Nights { from: api_types::contract_date(from.0), to: api_types::contract_date(to.0) };
+        let nights = crate::nights(from.0, to.0);
         let chart = self.0.call(&caller.call(), GetTapeChart { hotel, nights }).await?;
         Ok(Json(TapeChart {
             numbered_rooms: chart.rooms.into_iter().map(Room::from).collect(),
@@ -123,10 +123,8 @@ impl Api {
         new: Body<RoomAssignment>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let stay = api_types::stay_in_path(reservation, stay)?;
-        let room = Some(new.0.room_id);
-        let from = new.0.from;
-        let found = self.0.call(&caller.call(), AssignRoom { reservation, expect, stay, room, from }).await?;
-        Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
+        let request = AssignRoom { reservation, expect, stay, room: Some(new.0.room_id), from: new.0.from };
+        self.0.change(&caller.call(), request).await
     }
 
     /// Release the room of a stay
@@ -145,10 +143,6 @@ impl Api {
         #[oai(name = "stay_id")] id::Path(stay): id::Path<StayId>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let stay = api_types::stay_in_path(reservation, stay)?;
-        let found = self
-            .0
-            .call(&caller.call(), AssignRoom { reservation, expect, stay, room: None, from: None })
-            .await?;
-        Ok(WithETag::new(found.version.into(), self.0.response(&caller.call(), found).await))
+        self.0.change(&caller.call(), AssignRoom { reservation, expect, stay, room: None, from: None }).await
     }
 }

@@ -194,11 +194,8 @@ struct Delivered(Response);
 
 impl Delivered {
     fn waiting(message: channels::ChannelMessage) -> Self {
-        Self(
-            Json(Waiting { channel_message: message.into() })
-                .with_status(StatusCode::ACCEPTED)
-                .into_response(),
-        )
+        let body = Json(Waiting { channel_message: message.into() });
+        Self(body.with_status(StatusCode::ACCEPTED).into_response())
     }
 }
 
@@ -276,16 +273,13 @@ impl Api {
         }
         let delivery =
             client.call(&call, DeliverBooking { hotel, booking, expect }).await.map_err(inbox_error)?;
-        let message = client
-            .call(&call, AwaitBooking { hotel, channel, id, waits: true })
-            .await
-            .map_err(inbox_error)?;
+        let request = AwaitBooking { hotel, channel, id, waits: true };
+        let message = client.call(&call, request).await.map_err(inbox_error)?;
         let outcome = &message.outcome;
         let is_new = delivery == Delivery::Stored;
         if outcome.owner.as_ref().is_some_and(|owner| !message.origin.may_revise(owner)) {
-            return Err(
-                problem(Refusal::MissingScope { scope: contracts::scope::DESK_WRITE.to_owned() }).into()
-            );
+            let scope = contracts::scope::DESK_WRITE.to_owned();
+            return Err(problem(Refusal::MissingScope { scope }).into());
         }
         if message.status == MessageStatus::Dismissed && outcome.owner.is_none() {
             return Err(problem(Refusal::NoSuchHotel).into());
@@ -341,11 +335,7 @@ impl Api {
     }
 
     async fn applied(&self, call: &Call, found: Reservation, warnings: Vec<Warning>) -> Delivered {
-        let version = found.version.into();
-        Delivered(
-            WithETag::new(version, self.0.response(call, found).await.with_warnings(warnings))
-                .into_response(),
-        )
+        Delivered(self.0.with_warnings(call, found, warnings).await.into_response())
     }
 }
 
