@@ -48,13 +48,17 @@ impl Cursors {
     /// Cursors of this caller: those of other users and clients are refused. For lists that are not the same for everybody.
     #[must_use]
     pub fn of(&self, caller: &Caller) -> Self {
-        let holder = caller.token().and_then(|token| token::unverified_holder(token));
-        Self { seal: self.seal.clone(), holder }
+        Self { seal: self.seal.clone(), holder: holder(caller) }
     }
 
     /// The cursors of `list`, for callers that both read and write them.
     pub fn list(&self, list: &impl Serialize) -> ListCursors<'_> {
-        ListCursors { seal: &self.seal, id: self.list_id(list) }
+        ListCursors { seal: &self.seal, id: list_id(list, self.holder) }
+    }
+
+    /// The cursors of `list` that only this caller can use.
+    pub fn list_for(&self, caller: &Caller, list: &impl Serialize) -> ListCursors<'_> {
+        ListCursors { seal: &self.seal, id: list_id(list, holder(caller)) }
     }
 
     /// The cursor of a position in `list`.
@@ -74,28 +78,27 @@ impl Cursors {
         if cursor.is_none() { Ok(None) } else { self.list(list).decode(cursor) }
     }
 
-    /// The first `limit` of `items`, which were queried with one more than the limit. `position` is the position right
-    /// after an item.
+    /// As [`ListCursors::page`].
     pub fn page<T, P: Serialize>(
         &self,
-        mut items: Vec<T>,
+        items: Vec<T>,
         limit: Limit,
         list: &impl Serialize,
         position: impl Fn(&T) -> P,
     ) -> Page<T> {
-        let more = items.len() > limit.get();
-        items.truncate(limit.get());
-        let last = if more { items.last() } else { None };
-        let next_cursor = last.map(|last| self.encode(list, &position(last)));
-        Page::new(items, next_cursor)
+        self.list(list).page(items, limit, position)
     }
+}
 
-    fn list_id(&self, list: &impl Serialize) -> u128 {
-        let list = codec::encode(list);
-        match self.holder {
-            None => codec::hash128(&[&list]),
-            Some(holder) => codec::hash128(&[&list, &holder.to_be_bytes()]),
-        }
+fn holder(caller: &Caller) -> Option<u128> {
+    caller.token().and_then(|token| token::unverified_holder(token))
+}
+
+fn list_id(list: &impl Serialize, holder: Option<u128>) -> u128 {
+    let list = codec::encode(list);
+    match holder {
+        None => codec::hash128(&[&list]),
+        Some(holder) => codec::hash128(&[&list, &holder.to_be_bytes()]),
     }
 }
 
@@ -110,6 +113,24 @@ impl ListCursors<'_> {
     /// The cursor of a position.
     pub fn encode(&self, position: &impl Serialize) -> Cursor {
         Cursor(self.seal.seal(&(self.id, position), None))
+    }
+
+    /// The first `limit` of `items`, which were queried with [one more](Limit::with_next). `position` is the position right after an item.
+    pub fn page<T, P: Serialize>(
+        &self,
+        mut items: Vec<T>,
+        limit: Limit,
+        position: impl Fn(&T) -> P,
+    ) -> Page<T> {
+        let more = items.len() > limit.get();
+        items.truncate(limit.get());
+        let next = items.last().filter(|_| more).map(position);
+        self.page_until(items, next)
+    }
+
+    /// A page of all `items`, from a query that returns the position at which the list continues.
+    pub fn page_until<T>(&self, items: Vec<T>, next: Option<impl Serialize>) -> Page<T> {
+        Page::new(items, next.map(|next| self.encode(&next)))
     }
 
     /// As [`Cursors::decode`].
@@ -159,6 +180,16 @@ impl Limit {
 
     pub const fn get(self) -> usize {
         self.0 as usize
+    }
+
+    /// The limit of a query that returns its own next position.
+    pub const fn count(self) -> u32 {
+        self.0 as u32
+    }
+
+    /// The limit of any other query: one more item shows whether there is a next page.
+    pub const fn with_next(self) -> u32 {
+        self.count() + 1
     }
 }
 

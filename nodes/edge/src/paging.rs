@@ -43,8 +43,7 @@ impl Paging {
         if self.cursor.is_none() && limit.0.is_none() {
             return Ok(Page::single(items));
         }
-        let cursors = cursors.of(&self.caller);
-        let list = cursors.list(&(self.path, self.filters));
+        let list = cursors.list_for(&self.caller, &(self.path, self.filters));
         let keys = unique_keys(items.iter().map(key));
         let position = |wanted: u128| keys.iter().position(|key| *key == wanted);
         let start = match list.decode::<(u128, u128)>(self.cursor)? {

@@ -136,22 +136,19 @@ impl Api {
     ) -> Result<Json<Page<BlockResponse>>, ApiError> {
         let from = from.0.map(api_types::contract_date);
         let to = to.0.map(api_types::contract_date);
-        let cursors = self.0.cursors.of(&caller);
         let since = updated_since.0.map(protocol::Timestamp::from);
-        let list = ("listBlocks", hotel, from, to, since);
-        let size = limit.0.get() as u32 + 1;
+        let list = self.0.cursors.list_for(&caller, &("listBlocks", hotel, from, to, since));
+        let size = limit.0.with_next();
         let page = if let Some(since) = since {
-            let after = cursors.decode(&list, cursor.0)?.unwrap_or((since, domain::BlockId(0)));
-            let blocks = self
-                .0
-                .call(&caller.call(), ListChangedBlocks { hotel, from, to, after, limit: size })
-                .await?;
-            cursors.page(blocks, limit.0, &list, |block| (block.updated_at, block.id))
+            let after = list.decode(cursor.0)?.unwrap_or((since, domain::BlockId(0)));
+            let request = ListChangedBlocks { hotel, from, to, after, limit: size };
+            let blocks = self.0.call(&caller.call(), request).await?;
+            list.page(blocks, limit.0, |block| (block.updated_at, block.id))
         } else {
-            let after = cursors.decode(&list, cursor.0)?;
+            let after = list.decode(cursor.0)?;
             let request = ListBlocks { hotel, from, to, after, is_reversed: false, limit: size };
             let blocks = self.0.call(&caller.call(), request).await?;
-            cursors.page(blocks, limit.0, &list, |block| (block.dates().check_out(), block.id))
+            list.page(blocks, limit.0, |block| (block.dates().check_out(), block.id))
         };
         Ok(Json(page.map(|block| self.response(block))))
     }
@@ -284,14 +281,13 @@ impl Api {
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
         let call = caller.call();
-        let cursors = self.0.cursors.of(&caller);
-        let list = ("listBlockReservations", hotel, block);
-        let after: Option<ReservationId> = cursors.decode(&list, cursor.0)?;
-        let request = ListBlockReservations { hotel, block, after, limit: limit.0.get() as u32 };
+        let list = self.0.cursors.list_for(&caller, &("listBlockReservations", hotel, block));
+        let after: Option<ReservationId> = list.decode(cursor.0)?;
+        let request = ListBlockReservations { hotel, block, after, limit: limit.0.count() };
         let page = self.0.call(&call, request).await?;
-        let next_cursor = page.scanned_to.map(|last| cursors.encode(&list, &last.reservation));
-        let found = page.items.into_iter().map(|(_, reservation)| reservation).collect();
-        Ok(Json(Page::new(self.0.responses(&call, found).await, next_cursor)))
+        let next = page.scanned_to.map(|last| last.reservation);
+        let reservations = page.items.into_iter().map(|(_, reservation)| reservation).collect();
+        Ok(Json(list.page_until(self.0.responses(&call, reservations).await, next)))
     }
 
     /// Book a rooming list

@@ -182,16 +182,15 @@ impl Api {
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<CashEntry>>, ApiError> {
         let wanted = day.0.map(contract_date);
-        let cursors = self.0.cursors.of(&caller);
-        let list = ("listCashEntries", hotel, wanted);
+        let list = self.0.cursors.list_for(&caller, &("listCashEntries", hotel, wanted));
         // The cursor has the date, because the day can end between two pages.
-        let position: Option<(domain::Date, u32)> = cursors.decode(&list, cursor.0)?;
+        let position: Option<(domain::Date, u32)> = list.decode(cursor.0)?;
         let (date, after) = position.map_or((wanted, 0), |(date, number)| (Some(date), number));
-        let request = GetCashDay { hotel, date, after, limit: limit.0.get() as u32 + 1 };
+        let request = GetCashDay { hotel, date, after, limit: limit.0.with_next() };
         let found = self.0.call(&caller.call(), request).await?.entries;
         let subjects: Vec<&str> = found.iter().filter_map(|entry| entry.by.as_deref()).collect();
         let authors = self.0.authors(&caller.call(), hotel, subjects).await;
-        let page = cursors.page(found, limit.0, &list, |entry| (entry.date, entry.number));
+        let page = list.page(found, limit.0, |entry| (entry.date, entry.number));
         Ok(Json(page.map(|entry| CashEntry::new(entry, &authors))))
     }
 

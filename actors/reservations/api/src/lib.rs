@@ -23,10 +23,11 @@ use std::time::Duration;
 
 use api_types::problem;
 use contracts::reservations::{
-    GetManagedHotel, GetReservation, Nights, Refusal, Reservation, Reservations, Status, problems,
+    GetManagedHotel, GetReservation, Nights, Refusal, Reservation, ReservationPage, Reservations, Status,
+    problems,
 };
 use domain::{Hotel, HotelId, Money, ReservationId};
-use edge::{ApiError, Created, Cursors, Problem, WithETag, problem_types};
+use edge::{ApiError, Created, Cursors, ListCursors, Page, Problem, WithETag, problem_types};
 use futures::future::join_all;
 use group::{Call, Client, Credentials};
 use poem_openapi::{OpenApi, Tags};
@@ -212,6 +213,17 @@ impl Shared {
     {
         let reservation = self.call(call, command).await?;
         Ok(self.with_etag(call, reservation).await)
+    }
+
+    /// A page of reservations in a response.
+    async fn page(
+        &self,
+        call: &Call,
+        list: &ListCursors<'_>,
+        page: ReservationPage,
+    ) -> Page<ReservationResponse> {
+        let reservations = page.items.into_iter().map(|(_, reservation)| reservation).collect();
+        list.page_until(self.responses(call, reservations).await, page.scanned_to)
     }
 
     /// Reservations in a response.

@@ -156,20 +156,19 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<Sale>>, ApiError> {
-        let cursors = self.0.cursors.of(&caller);
         if let Some(edge::Instant(since)) = updated_since.0 {
-            let list = ("listSales by change", hotel, since);
-            let after = cursors.decode(&list, cursor.0)?.unwrap_or((since, 0));
-            let request = ListChangedSales { hotel, after, limit: limit.0.get() as u32 + 1 };
+            let list = self.0.cursors.list_for(&caller, &("listSales by change", hotel, since));
+            let after = list.decode(cursor.0)?.unwrap_or((since, 0));
+            let request = ListChangedSales { hotel, after, limit: limit.0.with_next() };
             let found = self.0.call(&caller.call(), request).await?;
-            let page = cursors.page(found, limit.0, &list, |sale| (sale.updated_at(), sale.number));
+            let page = list.page(found, limit.0, |sale| (sale.updated_at(), sale.number));
             return Ok(Json(page.map(Sale::from)));
         }
-        let list = ("listSales", hotel);
-        let before: Option<u32> = cursors.decode(&list, cursor.0)?;
-        let request = ListSales { hotel, before, limit: limit.0.get() as u32 + 1 };
+        let list = self.0.cursors.list_for(&caller, &("listSales", hotel));
+        let before: Option<u32> = list.decode(cursor.0)?;
+        let request = ListSales { hotel, before, limit: limit.0.with_next() };
         let found = self.0.call(&caller.call(), request).await?;
-        Ok(Json(cursors.page(found, limit.0, &list, |sale| sale.number).map(Sale::from)))
+        Ok(Json(list.page(found, limit.0, |sale| sale.number).map(Sale::from)))
     }
 
     /// Record a sale without a booking

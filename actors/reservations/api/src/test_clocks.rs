@@ -91,14 +91,14 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<TestClock>>, ApiError> {
-        let cursors = self.0.cursors.of(&caller);
-        let after = cursors.decode::<HotelId>(&"listTestClocks", cursor.0)?;
-        // One more shows whether there is a next page.
-        let request = ListTestClocks { after, limit: u32::try_from(limit.0.get()).unwrap_or(100) + 1 };
+        let list = self.0.cursors.list_for(&caller, &"listTestClocks");
+        let after = list.decode::<HotelId>(cursor.0)?;
+
+        let request = ListTestClocks { after, limit: limit.0.with_next() };
         let pages = self.0.list_for_staff(&caller.call(), request).await?;
         let mut found: Vec<_> = pages.replies.into_iter().flatten().collect();
         found.sort_by_key(|clock| clock.hotel);
-        let page = cursors.page(found, limit.0, &"listTestClocks", |last| last.hotel);
+        let page = list.page(found, limit.0, |last| last.hotel);
         Ok(Json(Page { unreachable: pages.missing, ..page.map(TestClock::from) }))
     }
 

@@ -63,10 +63,9 @@ impl Api {
     ) -> Result<Json<Page<Adjustment>>, ApiError> {
         let Wanted { hotel, days, .. } = wanted(hotel, from.0, to.0, None)?;
         let call = caller.call();
-        let cursors = self.0.cursors.of(&caller);
-        let list = ("listAdjustments", hotel, days, by.0.clone());
-        let after = cursors.decode(&list, cursor.0)?;
-        let limit = limit.0.get() as u32;
+        let list = self.0.cursors.list_for(&caller, &("listAdjustments", hotel, days, &by.0));
+        let after = list.decode(cursor.0)?;
+        let limit = limit.0.count();
         let request = ListAdjustments { hotel, days, by: by.0, after, limit, with_totals: false };
         let page = self.0.call(&call, request).await?;
         let authors = self.0.authors(&call, hotel, page.authors()).await;
@@ -86,8 +85,7 @@ impl Api {
                 _ => None,
             },
         };
-        let next = page.next.map(|next| cursors.encode(&list, &next));
-        Ok(Json(Page::new(page.items.into_iter().map(item).collect(), next)))
+        Ok(Json(list.page_until(page.items, page.next).map(item)))
     }
 
     /// Get the adjustments by staff as a table

@@ -100,9 +100,8 @@ impl Api {
             }
         };
         // A position is the last reservation of a page, or else its last account.
-        let cursors = self.0.cursors.of(&caller);
-        let list = ("listLedgerBalances", hotel, name, date);
-        let position = cursors.decode::<(Option<ReservationId>, Option<LedgerAccount>)>(&list, cursor.0)?;
+        let list = self.0.cursors.list_for(&caller, &("listLedgerBalances", hotel, name, date));
+        let position = list.decode::<(Option<ReservationId>, Option<LedgerAccount>)>(cursor.0)?;
         let (after, after_account) = position.unwrap_or_default();
         let request = GetBalances { hotel, date, ledger: ledger.clone(), after, limit: limit as u32 };
         let found = self.0.call(&call, request).await?;
@@ -129,7 +128,7 @@ impl Api {
             let next = (rest.len() > limit).then(|| (None, Some(rest[limit - 1].account.clone())));
             (rest.chunks(1).take(limit).map(|parts| item(None, parts)).collect(), next)
         };
-        Ok(Json(Page::new(items, next.map(|next| cursors.encode(&list, &next)))))
+        Ok(Json(list.page_until(items, next)))
     }
 }
 

@@ -96,9 +96,8 @@ impl Api {
     ) -> Result<Json<Page<JournalEntry>>, ApiError> {
         let Wanted { hotel, days, .. } = wanted(hotel, from.0, to.0, None)?;
         let call = caller.call();
-        let cursors = self.0.cursors.of(&caller);
-        let list = ("listJournalEntries", hotel, days, preview.0);
-        let after = cursors.decode(&list, cursor.0)?;
+        let list = self.0.cursors.list_for(&caller, &("listJournalEntries", hotel, days, preview.0));
+        let after = list.decode(cursor.0)?;
         let limit = limit.0.unwrap_or(PAGE_ENTRIES);
         let page =
             self.0.call(&call, GetJournal { hotel, days, with_open_day: preview.0, after, limit }).await?;
@@ -113,7 +112,7 @@ impl Api {
             postings: JournalPosting::all(&entry.postings, &settings),
             preview: (entry.date >= page.books.open_day).then_some(true),
         });
-        Ok(Json(Page::new(items.collect(), page.next.map(|next| cursors.encode(&list, &next)))))
+        Ok(Json(list.page_until(items.collect(), page.next)))
     }
 
     /// Get the journal as CSV

@@ -77,14 +77,11 @@ impl Api {
         let filter = filter((date_type.0, from.0, to.0), status.0, source.0, company_id.0, block_id.0)?;
         let filter = BookingFilter { updated_since: updated_since.0.map(Into::into), ..filter };
         let call = caller.call();
-        let cursors = self.0.cursors.of(&caller);
-        let list = ("listHotelReservations", hotel, filter.clone());
-        let after = cursors.decode::<Position>(&list, cursor.0)?;
-        let request = ListHotelReservations { hotel, filter, after, limit: limit.0.get() as u32 };
+        let list = self.0.cursors.list_for(&caller, &("listHotelReservations", hotel, &filter));
+        let after = list.decode::<Position>(cursor.0)?;
+        let request = ListHotelReservations { hotel, filter, after, limit: limit.0.count() };
         let page = self.0.call(&call, request).await?;
-        let next = page.scanned_to.map(|next| cursors.encode(&list, &next));
-        let found = page.items.into_iter().map(|(_, one)| one).collect();
-        Ok(Json(Page::new(self.0.responses(&call, found).await, next)))
+        Ok(Json(self.0.page(&call, &list, page).await))
     }
 
     /// Get the reservations of a hotel as CSV

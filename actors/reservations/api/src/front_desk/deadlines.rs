@@ -113,14 +113,10 @@ impl Api {
         only_overdue: bool,
         (limit, cursor): (Limit, Option<Cursor>),
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
-        let filters = ("listDeadlines", hotel, deadline, only_overdue);
-        let cursors = self.0.cursors.of(caller);
-        let after = cursors.decode::<Position>(&filters, cursor)?;
-        let limit = u32::try_from(limit.get()).unwrap_or(20);
-        let request = ListDeadlines { hotel, deadline, only_overdue, after, limit };
+        let list = self.0.cursors.list_for(caller, &("listDeadlines", hotel, deadline, only_overdue));
+        let after = list.decode::<Position>(cursor)?;
+        let request = ListDeadlines { hotel, deadline, only_overdue, after, limit: limit.count() };
         let page = self.0.call(&caller.call(), request).await?;
-        let next_cursor = page.scanned_to.map(|next| cursors.encode(&filters, &next));
-        let found = page.items.into_iter().map(|(_, one)| one).collect();
-        Ok(Json(Page::new(self.0.responses(&caller.call(), found).await, next_cursor)))
+        Ok(Json(self.0.page(&caller.call(), &list, page).await))
     }
 }

@@ -142,7 +142,6 @@ impl Api {
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<GuestItem>>, ApiError> {
         let text = q.0.unwrap_or_default();
-        let cursors = self.0.cursors.of(&caller);
         if let Some(since) = updated_since.0.map(Timestamp::from) {
             if !text.is_empty() || in_register.0 == Some(true) {
                 return Err(ApiError::invalid(
@@ -151,27 +150,24 @@ impl Api {
                     "cannot be combined with a search",
                 ));
             }
-            let list = ("listGuests by change", hotel, since);
-            let after = cursors.decode(&list, cursor.0)?.unwrap_or((since, GuestId(0)));
-            let request = ListChangedGuests { hotel, after, limit: limit.0.get() as u32 + 1 };
+            let list = self.0.cursors.list_for(&caller, &("listGuests by change", hotel, since));
+            let after = list.decode(cursor.0)?.unwrap_or((since, GuestId(0)));
+            let request = ListChangedGuests { hotel, after, limit: limit.0.with_next() };
             let found = self.0.call(&caller.call(), request).await?;
-            return Ok(Json(cursors.page(found, limit.0, &list, |one| (one.at, one.id)).map(changed_item)));
+            return Ok(Json(list.page(found, limit.0, |one| (one.at, one.id)).map(changed_item)));
         }
         if in_register.0 == Some(true) {
-            let list = ("listGuests in the register", hotel, text.clone());
-            let after = cursors.decode::<GuestId>(&list, cursor.0)?;
-            let request = FindRegistered { hotel, text, after, limit: limit.0.get() as u32 };
+            let list = self.0.cursors.list_for(&caller, &("listGuests in the register", hotel, &text));
+            let after = list.decode::<GuestId>(cursor.0)?;
+            let request = FindRegistered { hotel, text, after, limit: limit.0.count() };
             let page = self.0.call(&caller.call(), request).await?;
-            let next = page.next.map(|next| cursors.encode(&list, &next));
-            return Ok(Json(Page::new(page.items.into_iter().map(registered_item).collect(), next)));
+            return Ok(Json(list.page_until(page.items, page.next).map(registered_item)));
         }
-        let list = ("listGuests", hotel, text.clone());
-        let after = cursors.decode::<GuestPosition>(&list, cursor.0)?;
-        let request =
-            ListGuests { hotel, text, after, limit: limit.0.get() as u32, with_reservations: false };
+        let list = self.0.cursors.list_for(&caller, &("listGuests", hotel, &text));
+        let after = list.decode::<GuestPosition>(cursor.0)?;
+        let request = ListGuests { hotel, text, after, limit: limit.0.count(), with_reservations: false };
         let page = self.0.call(&caller.call(), request).await?;
-        let next = page.next.map(|next| cursors.encode(&list, &next));
-        Ok(Json(Page::new(page.items.into_iter().map(item).collect(), next)))
+        Ok(Json(list.page_until(page.items, page.next).map(item)))
     }
 
     /// Add a guest
@@ -243,14 +239,11 @@ impl Api {
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
         let call = caller.call();
-        let cursors = self.0.cursors.of(&caller);
-        let list = ("listGuestReservations", guest);
-        let after = cursors.decode::<Position>(&list, cursor.0)?;
-        let request = ListGuestReservations { hotel, guest, after, limit: limit.0.get() as u32 };
+        let list = self.0.cursors.list_for(&caller, &("listGuestReservations", guest));
+        let after = list.decode::<Position>(cursor.0)?;
+        let request = ListGuestReservations { hotel, guest, after, limit: limit.0.count() };
         let page = self.0.call(&call, request).await?;
-        let next = page.scanned_to.map(|next| cursors.encode(&list, &next));
-        let found = page.items.into_iter().map(|(_, one)| one).collect();
-        Ok(Json(Page::new(self.0.responses(&call, found).await, next)))
+        Ok(Json(self.0.page(&call, &list, page).await))
     }
 
     /// Merge a duplicate into a guest

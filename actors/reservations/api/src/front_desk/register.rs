@@ -115,12 +115,11 @@ impl Api {
     ) -> Result<Json<Page<Entry>>, ApiError> {
         let call = caller.call();
         let arrivals = crate::nights(from.0, to.0);
-        let cursors = self.0.cursors.of(&caller);
-        let list = ("listRegister", hotel, arrivals);
-        let after = cursors.decode(&list, cursor.0)?;
-        let request = ListRegister { hotel, arrivals, after, limit: limit.0.get() as u32 + 1 };
+        let list = self.0.cursors.list_for(&caller, &("listRegister", hotel, arrivals));
+        let after = list.decode(cursor.0)?;
+        let request = ListRegister { hotel, arrivals, after, limit: limit.0.with_next() };
         let found = self.0.call(&call, request).await?;
-        Ok(Json(cursors.page(found, limit.0, &list, RegisterEntry::position).map(Entry::from)))
+        Ok(Json(list.page(found, limit.0, RegisterEntry::position).map(Entry::from)))
     }
 
     /// Get the guest register as CSV

@@ -238,9 +238,8 @@ impl Api {
     ) -> Result<Json<Page<CalendarChange>>, ApiError> {
         let request = ListCalendarChanges { hotel, limit: contracts::reservations::CALENDAR_CHANGES_KEPT };
         let found = self.0.call(&caller.call(), request).await?;
-        Ok(Json(
-            paging.page(&self.0.cursors, limit.0, found, |change| change.number)?.map(CalendarChange::from),
-        ))
+        let page = paging.page(&self.0.cursors, limit.0, found, |change| change.number)?;
+        Ok(Json(page.map(CalendarChange::from)))
     }
 
     /// Undo a change of a calendar

@@ -112,16 +112,15 @@ impl Api {
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<HotelSummaryResponse>>, ApiError> {
         let updated_since = updated_since.0.map(Timestamp::from);
-        let list = ("listHotels", updated_since);
-        let cursors = self.0.cursors.of(&caller);
-        let after = cursors.decode::<HotelId>(&list, cursor.0)?;
-        let request = ListHotelSummaries { after, updated_since, limit: limit.0.get() as u32 + 1 };
+        let list = self.0.cursors.list_for(&caller, &("listHotels", updated_since));
+        let after = list.decode::<HotelId>(cursor.0)?;
+        let request = ListHotelSummaries { after, updated_since, limit: limit.0.with_next() };
         let missing = group::Missing::default();
         let pages = self.0.list_for_staff(&caller.call(), request).await?;
         // Each hotel is in one shard, so there are no duplicates.
         let mut found: Vec<_> = missing.note(pages).into_iter().flatten().collect();
         found.sort_by_key(|hotel| hotel.id);
-        let page = cursors.page(found, limit.0, &list, |hotel| hotel.id).map(HotelSummaryResponse::from);
+        let page = list.page(found, limit.0, |hotel| hotel.id).map(HotelSummaryResponse::from);
         Ok(Json(Page { unreachable: missing.groups(), ..page }))
     }
 

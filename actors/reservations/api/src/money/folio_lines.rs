@@ -34,13 +34,11 @@ impl Api {
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<FolioLine>>, ApiError> {
         let filter = books_filter(from.0, to.0, updated_since.0)?;
-        let cursors = self.0.cursors.of(&caller);
-        let list = ("listFolioLines", hotel, filter);
-        let after = cursors.decode(&list, cursor.0)?;
-        let request = ListFolioLines { hotel, filter, after, limit: limit.0.get() as u32 };
+        let list = self.0.cursors.list_for(&caller, &("listFolioLines", hotel, filter));
+        let after = list.decode(cursor.0)?;
+        let request = ListFolioLines { hotel, filter, after, limit: limit.0.count() };
         let found = self.0.call(&caller.call(), request).await?;
-        let next_cursor = found.next.map(|next| cursors.encode(&list, &next));
-        Ok(Json(Page::new(found.items, next_cursor).map(FolioLine::from)))
+        Ok(Json(list.page_until(found.items, found.next).map(FolioLine::from)))
     }
 }
 

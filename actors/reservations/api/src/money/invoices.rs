@@ -318,20 +318,13 @@ impl Api {
     ) -> Result<Json<Page<Invoice>>, ApiError> {
         let only_open = only_open.0;
         let filter = books_filter(from.0, to.0, updated_since.0)?;
-        let cursors = self.0.cursors.of(&caller);
-        let list = ("listInvoices", hotel, only_open, filter);
-        let (before, before_updated_at) = cursors.decode::<(u64, Timestamp)>(&list, cursor.0)?.unzip();
-        let request = ListInvoices {
-            hotel,
-            before,
-            only_open,
-            limit: limit.0.get() as u32 + 1,
-            filter,
-            before_updated_at,
-        };
+        let list = self.0.cursors.list_for(&caller, &("listInvoices", hotel, only_open, filter));
+        let (before, before_updated_at) = list.decode::<(u64, Timestamp)>(cursor.0)?.unzip();
+        let size = limit.0.with_next();
+        let request = ListInvoices { hotel, before, only_open, limit: size, filter, before_updated_at };
         let found = self.0.call(&caller.call(), request).await?;
         let position = |status: &InvoiceStatus| (status.invoice.content.sequence, status.updated_at);
-        Ok(Json(cursors.page(found, limit.0, &list, position).map(Invoice::from)))
+        Ok(Json(list.page(found, limit.0, position).map(Invoice::from)))
     }
 
     /// Get an invoice or a credit note

@@ -64,14 +64,11 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
-        let filters = ("listUninvoicedReservations", hotel);
-        let cursors = self.0.cursors.of(&caller);
-        let after = cursors.decode::<Position>(&filters, cursor.0)?;
-        let limit = u32::try_from(limit.0.get()).unwrap_or(20);
+        let list = self.0.cursors.list_for(&caller, &("listUninvoicedReservations", hotel));
+        let after = list.decode::<Position>(cursor.0)?;
+        let limit = limit.0.count();
         let page = self.0.call(&caller.call(), ListMissingInvoices { hotel, after, limit }).await?;
-        let next_cursor = page.scanned_to.map(|next| cursors.encode(&filters, &next));
-        let found = page.items.into_iter().map(|(_, one)| one).collect();
-        Ok(Json(Page::new(self.0.responses(&caller.call(), found).await, next_cursor)))
+        Ok(Json(self.0.page(&caller.call(), &list, page).await))
     }
 
     /// Get the charges without an invoice

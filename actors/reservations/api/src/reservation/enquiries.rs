@@ -93,12 +93,11 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<Enquiry>>, ApiError> {
-        let cursors = self.0.cursors.of(&caller);
-        let list = ("listEnquiries", hotel);
-        let after: Option<EnquiryId> = cursors.decode(&list, cursor.0)?;
-        let request = ListEnquiries { hotel, after, limit: limit.0.get() as u32 + 1 };
+        let list = self.0.cursors.list_for(&caller, &("listEnquiries", hotel));
+        let after: Option<EnquiryId> = list.decode(cursor.0)?;
+        let request = ListEnquiries { hotel, after, limit: limit.0.with_next() };
         let found = self.0.call(&caller.call(), request).await?;
-        Ok(Json(cursors.page(found, limit.0, &list, |enquiry| enquiry.id).map(Enquiry::from)))
+        Ok(Json(list.page(found, limit.0, |enquiry| enquiry.id).map(Enquiry::from)))
     }
 
     /// Get an enquiry

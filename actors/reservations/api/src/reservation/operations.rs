@@ -120,20 +120,18 @@ impl Api {
             reference: reference.0,
             updated_since: updated_since.0.map(Timestamp::from),
             after: None,
-            limit: u32::try_from(limit.0.get()).unwrap_or(20),
+            limit: limit.0.count(),
         };
-        let filters = ("listReservations", ListReservations { limit: 0, ..listing.clone() });
-        let cursors = self.0.cursors.of(&caller);
-        listing.after = cursors.decode::<Position>(&filters, cursor.0)?;
+        let list = self
+            .0
+            .cursors
+            .list_for(&caller, &("listReservations", ListReservations { limit: 0, ..listing.clone() }));
+        listing.after = list.decode::<Position>(cursor.0)?;
         let pages = self.0.client.call_available_shards(&caller.call(), listing).await;
         let pages = pages.map_err(api_types::failed)?;
         let (found, next) = merge_pages(pages.replies, limit.0.get());
-        let next_cursor = next.map(|next| cursors.encode(&filters, &next));
-        Ok(Json(Page {
-            items: self.0.responses(&caller.call(), found).await,
-            next_cursor,
-            unreachable: pages.missing,
-        }))
+        let page = list.page_until(self.0.responses(&caller.call(), found).await, next);
+        Ok(Json(Page { unreachable: pages.missing, ..page }))
     }
 
     /// Get a reservation

@@ -2,9 +2,9 @@
 
 use api_types::{Creation, Schema, Scoped, id, read_body, scope};
 use contracts::reservations::{
-    BeginExport, ExportRecords, GetManagedHotel, GetRegistrations, ImportInvoices, ImportRecords, ListBy,
-    ListCompanies, ListInvoiceOriginals, ListInvoices, ListReservations, ListRooms, TransferredRecord,
-    merge_pages,
+    BeginExport, BooksFilter, ExportRecords, GetManagedHotel, GetRegistrations, ImportInvoices,
+    ImportRecords, ListBy, ListCompanies, ListInvoiceOriginals, ListInvoices, ListReservations, ListRooms,
+    TransferredRecord, merge_pages,
 };
 use contracts::search::ReviewStatus;
 use domain::HotelId;
@@ -98,20 +98,7 @@ impl Api {
     ) -> Result<JsonLines, ApiError> {
         let mut hotel = self.0.hotel(&caller.call(), hotel).await?;
         self.0.call(&caller.call(), BeginExport { hotel: hotel.id, is_books: false }).await?;
-        let last = self
-            .0
-            .call(
-                &caller.call().masked(),
-                ListInvoices {
-                    hotel: hotel.id,
-                    before: None,
-                    only_open: false,
-                    limit: 101,
-                    filter: Default::default(),
-                    before_updated_at: None,
-                },
-            )
-            .await?;
+        let last = self.0.call(&caller.call().masked(), newest_invoices(hotel.id, None, 101)).await?;
         // Tests have numbers of their own.
         let last = last.iter().find(|status| !status.invoice.content.is_test);
         let next = last.and_then(|last| u32::try_from(last.invoice.content.position.position + 1).ok());
@@ -137,12 +124,11 @@ impl Api {
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<ReservationRecord>>, ApiError> {
         let call = caller.call();
-        let cursors = self.0.cursors.of(&caller);
         let hotel = self.0.hotel(&call, hotel).await?;
         if cursor.0.is_none() {
             self.0.call(&call, BeginExport { hotel: hotel.id, is_books: false }).await?;
         }
-        let list = ("exportReservations", hotel.id);
+        let list = self.0.cursors.list_for(&caller, &("exportReservations", hotel.id));
         let request = ListReservations {
             by: ListBy::Hotel(hotel.id),
             status: None,
@@ -150,8 +136,8 @@ impl Api {
             check_in_to: None,
             reference: None,
             updated_since: None,
-            after: cursors.decode(&list, cursor.0)?,
-            limit: limit.0.get() as u32,
+            after: list.decode(cursor.0)?,
+            limit: limit.0.count(),
         };
         let (found, next) = merge_pages(vec![self.0.call(&call, request).await?], limit.0.get());
         let rooms = self.0.call(&call, ListRooms { hotel: hotel.id }).await?;
@@ -169,7 +155,7 @@ impl Api {
             }
             items.push(ReservationRecord::of(found, &hotel, &rooms, &companies, review, &register));
         }
-        Ok(Json(Page::new(items, next.map(|next| cursors.encode(&list, &next)))))
+        Ok(Json(list.page_until(items, next)))
     }
 
     /// Export records
@@ -185,14 +171,13 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<Schema<OriginalRecord>>>, ApiError> {
-        let cursors = self.0.cursors.of(&caller);
         let call = caller.call();
-        let list = ("exportRecords", hotel);
+        let list = self.0.cursors.list_for(&caller, &("exportRecords", hotel));
         if cursor.0.is_none() {
             self.0.call(&call, BeginExport { hotel, is_books: false }).await?;
         }
-        let after = cursors.decode(&list, cursor.0)?;
-        let page = self.0.call(&call, ExportRecords { hotel, after, limit: limit.0.get() as u32 }).await?;
+        let after = list.decode(cursor.0)?;
+        let page = self.0.call(&call, ExportRecords { hotel, after, limit: limit.0.count() }).await?;
         let mut items = Vec::new();
         for mut original in page.items {
             if let TransferredRecord::Reservation(moved) = &mut original.record
@@ -214,7 +199,7 @@ impl Api {
             };
             items.push(Schema::from(OriginalRecord { kind, original: archive::encode(&original) }));
         }
-        Ok(Json(Page::new(items, page.next.map(|next| cursors.encode(&list, &next)))))
+        Ok(Json(list.page_until(items, page.next)))
     }
 
     /// Import the records of an export
@@ -251,23 +236,14 @@ impl Api {
         limit: Parameter<Limit>,
         cursor: Parameter<Option<Cursor>>,
     ) -> Result<Json<Page<Schema<InvoiceRecord>>>, ApiError> {
-        let cursors = self.0.cursors.of(&caller);
         if cursor.0.is_none() {
             self.0.call(&caller.call(), BeginExport { hotel, is_books: false }).await?;
         }
-        let list = ("exportInvoices", hotel);
-        let wanted = limit.0.get() as u32 + 1;
-        let request = ListInvoices {
-            hotel,
-            before: cursors.decode(&list, cursor.0)?,
-            only_open: false,
-            limit: wanted,
-            filter: Default::default(),
-            before_updated_at: None,
-        };
+        let list = self.0.cursors.list_for(&caller, &("exportInvoices", hotel));
+        let request = newest_invoices(hotel, list.decode(cursor.0)?, limit.0.with_next());
         let found = self.0.call(&caller.call(), request).await?;
         let Page { items: found, next_cursor, .. } =
-            cursors.page(found, limit.0, &list, |status| status.invoice.content.sequence);
+            list.page(found, limit.0, |status| status.invoice.content.sequence);
         let mut items = Vec::new();
         let sequences = found.iter().map(|status| status.invoice.content.sequence);
         let (mut first, last) = (sequences.clone().min().unwrap_or(1), sequences.max().unwrap_or(0));
@@ -300,4 +276,10 @@ impl Api {
         self.0.call(&caller.call(), ImportInvoices { hotel, originals }).await?;
         Ok(NoContent)
     }
+}
+
+/// All invoices and credit notes before a position in their sequence.
+fn newest_invoices(hotel: HotelId, before: Option<u64>, limit: u32) -> ListInvoices {
+    let filter = BooksFilter::default();
+    ListInvoices { hotel, before, only_open: false, limit, filter, before_updated_at: None }
 }
