@@ -5,12 +5,12 @@ use std::borrow::Cow;
 use group::{Failure, Why};
 use poem::{IntoResponse, Response};
 use poem_openapi::ApiResponse;
-use poem_openapi::registry::{
-    MetaHeader, MetaMediaType, MetaResponse, MetaResponses, MetaSchema, MetaSchemaRef, Registry,
-};
+use poem_openapi::registry::{MetaResponses, Registry};
 use poem_openapi::types::Type;
 
+use crate::payload::response_meta;
 use crate::problem::{Problem, ProblemJson, ProblemType, problem_types};
+use crate::response::with_headers;
 
 /// The error of an operation: a problem (RFC 9457). Its documentation is the same for all operations.
 #[derive(Debug, Clone)]
@@ -191,34 +191,16 @@ impl IntoResponse for ApiError {
 
 impl ApiResponse for ApiError {
     fn meta() -> MetaResponses {
-        let header = |name: &str, description: &str, schema| MetaHeader {
-            name: name.to_owned(),
-            description: Some(description.to_owned()),
-            required: true,
-            deprecated: false,
-            schema: MetaSchemaRef::Inline(Box::new(schema)),
-        };
-        let responses = DOCUMENTED.map(|(status, description)| MetaResponse {
-            description,
-            status: Some(status),
-            status_range: None,
-            content: vec![MetaMediaType {
-                content_type: ProblemJson::MEDIA_TYPE,
-                schema: Problem::schema_ref(),
-            }],
-            headers: match status {
-                401 | 403 => vec![header(
-                    "WWW-Authenticate",
-                    "The authentication scheme (RFC 6750)",
-                    MetaSchema::new("string"),
-                )],
-                429 | 503 => {
-                    vec![header("Retry-After", "Seconds to wait before retrying", MetaSchema::new("integer"))]
-                }
-                _ => Vec::new(),
-            },
+        let responses = DOCUMENTED.into_iter().flat_map(|(status, description)| {
+            let headers: &[&str] = match status {
+                401 | 403 => &["WWW-Authenticate"],
+                429 | 503 => &["Retry-After"],
+                _ => &[],
+            };
+            let meta = response_meta(description, status, ProblemJson::MEDIA_TYPE, Problem::schema_ref());
+            with_headers(meta, headers).responses
         });
-        MetaResponses { responses: responses.into() }
+        MetaResponses { responses: responses.collect() }
     }
 
     fn register(registry: &mut Registry) {

@@ -6,8 +6,10 @@ use std::time::Duration;
 use poem::http::{HeaderName, HeaderValue};
 use poem::{IntoResponse, Response};
 use poem_openapi::ApiResponse;
-use poem_openapi::registry::{MetaHeader, MetaResponses, MetaSchema, MetaSchemaRef, Registry};
+use poem_openapi::registry::{MetaResponses, MetaSchema, MetaSchemaRef, Registry};
 use poem_openapi::types::{ParseFromParameter, ParseResult, Type};
+
+use crate::response::with_headers;
 
 const APPLIED: HeaderName = HeaderName::from_static("preference-applied");
 
@@ -80,17 +82,7 @@ impl<T: IntoResponse> IntoResponse for PreferenceApplied<T> {
 
 impl<T: ApiResponse> ApiResponse for PreferenceApplied<T> {
     fn meta() -> MetaResponses {
-        let mut meta = T::meta();
-        meta.responses[0].headers.push(MetaHeader {
-            name: "Preference-Applied".to_owned(),
-            description: Some(
-                "The preference that was followed, if the request had one: `wait=SECONDS`".to_owned(),
-            ),
-            required: false,
-            deprecated: false,
-            schema: MetaSchemaRef::Inline(Box::new(MetaSchema::new("string"))),
-        });
-        meta
+        with_headers(T::meta(), &["Preference-Applied"])
     }
 
     fn register(registry: &mut Registry) {

@@ -9,19 +9,20 @@ use poem_openapi::types::ToJSON;
 use crate::etag::ETag;
 use crate::payload::{JSON, json_bytes, response_meta};
 
-const LOCATION: (&str, &str) = ("Location", "The path of the resource");
-const ETAG: (&str, &str) = ("ETag", "The version of the resource, for `If-Match`");
-const DISPOSITION: (&str, &str) = ("Content-Disposition", "The name of the file");
+const LOCATION: &str = "Location";
+const ETAG: &str = "ETag";
+const DISPOSITION: &str = "Content-Disposition";
 
-fn with_headers(mut meta: MetaResponses, headers: &[(&str, &str)]) -> MetaResponses {
-    let header = |(name, description): &(&str, &str)| MetaHeader {
+/// Adds headers to the documentation of a response. The documents describe each of them once, by its name.
+pub(crate) fn with_headers(mut meta: MetaResponses, names: &[&str]) -> MetaResponses {
+    let header = |name: &&str| MetaHeader {
         name: (*name).to_owned(),
-        description: Some((*description).to_owned()),
-        required: true,
+        description: None,
+        required: false,
         deprecated: false,
-        schema: MetaSchemaRef::Inline(Box::new(MetaSchema::new("string"))),
+        schema: MetaSchemaRef::Inline(Box::new(MetaSchema::ANY)),
     };
-    meta.responses[0].headers = headers.iter().map(header).collect();
+    meta.responses[0].headers.extend(names.iter().map(header));
     meta
 }
 

@@ -211,7 +211,6 @@ impl ApiResponse for Delivered {
         let success = &mut meta.responses[0];
         (success.status, success.status_range) = (None, Some("2XX".to_owned()));
         success.description = "200 with the reservation, or 202 with its message in the inbox";
-        success.headers.iter_mut().for_each(|header| header.required = false);
         meta
     }
 
