@@ -2,7 +2,7 @@
 //!
 //! poem-openapi stops at the first error, names types instead of fields, prints the value, and accepts a number where the
 //! document requires a string. So each body is validated against its schema first. All errors are reported, each with the
-//! JSON pointer of its field and without the value.
+//! JSON pointer of its field and without the value. No request has a choice of schemas (`oneOf`, `anyOf`), so these are not validated.
 
 use std::collections::{BTreeSet, HashMap};
 use std::sync::{OnceLock, PoisonError, RwLock};
@@ -141,10 +141,6 @@ impl Check<'_> {
         for part in &schema.all_of {
             self.part(part, value, pointer, depth + 1);
         }
-        let variants = if schema.one_of.is_empty() { &schema.any_of } else { &schema.one_of };
-        if !variants.is_empty() && !self.fits_one(schema, variants, value, pointer, depth) {
-            self.wrong(pointer, "not-a-choice", "matches none of the allowed schemas");
-        }
         if !schema.enum_items.is_empty() && !schema.enum_items.contains(value) {
             let known: Vec<String> =
                 schema.enum_items.iter().map(|item| item.to_string().replace('"', "`")).collect();
@@ -156,56 +152,15 @@ impl Check<'_> {
             ("string", Value::String(text)) => self.string(schema, text, pointer),
             ("integer" | "number", Value::Number(number)) => self.number(schema, number, pointer),
             ("boolean", Value::Bool(_)) => {}
-            (ty @ ("object" | "array" | "string" | "integer" | "number" | "boolean"), _) => {
-                let (code, kind) = match ty {
-                    "object" => ("not-an-object", "an object"),
-                    "array" => ("not-a-list", "an array"),
-                    "string" => ("not-a-text", "a string"),
-                    "integer" => ("not-a-whole-number", "an integer"),
-                    "number" => ("not-a-number", "a number"),
-                    _ => ("not-a-boolean", "a boolean"),
-                };
-                self.wrong(pointer, code, format!("must be {kind}"));
-            }
+            ("object", _) => self.wrong(pointer, "not-an-object", "must be an object"),
+            ("array", _) => self.wrong(pointer, "not-a-list", "must be an array"),
+            ("string", _) => self.wrong(pointer, "not-a-text", "must be a string"),
+            ("integer", _) => self.wrong(pointer, "not-a-whole-number", "must be an integer"),
+            ("number", _) => self.wrong(pointer, "not-a-number", "must be a number"),
+            ("boolean", _) => self.wrong(pointer, "not-a-boolean", "must be a boolean"),
             // Other types are checked by parsing.
             _ => {}
         }
-    }
-
-    fn fits_one(
-        &mut self,
-        schema: &MetaSchema,
-        variants: &[MetaSchemaRef],
-        value: &Value,
-        pointer: &mut String,
-        depth: usize,
-    ) -> bool {
-        // With a discriminator, report the errors of the schema that the value names.
-        let named =
-            schema.discriminator.as_ref().and_then(|by| value.get(by.property_name)).and_then(Value::as_str);
-        let meant = schema.discriminator.as_ref().zip(named).and_then(|(by, named)| {
-            let (_, reference) = by.mapping.iter().find(|(name, _)| name == named)?;
-            Some(MetaSchemaRef::Reference(reference.rsplit('/').next()?.to_owned()))
-        });
-        if let Some(meant) = meant {
-            self.value(&meant, value, pointer, depth + 1);
-            return true;
-        }
-        let registry = self.registry;
-        let fits = variants.iter().any(|variant| {
-            let mut attempt = Check { registry, nulls: self.nulls, errors: Vec::new() };
-            attempt.value(variant, value, pointer, depth + 1);
-            attempt.errors.is_empty()
-        });
-        // The same if only one of the schemas is for an object.
-        let mut objects = variants
-            .iter()
-            .filter(|variant| resolved(registry, variant).is_some_and(|one| one.ty == "object"));
-        if let (false, true, Some(meant), None) = (fits, value.is_object(), objects.next(), objects.next()) {
-            self.value(meant, value, pointer, depth + 1);
-            return true;
-        }
-        fits
     }
 
     fn object(
@@ -322,8 +277,7 @@ fn resolved<'a>(registry: &'a Registry, schema: &'a MetaSchemaRef) -> Option<&'a
 
 /// The members of an object; none if it may have any, as the data of a document has.
 fn known_members<'a>(registry: &'a Registry, schema: &'a MetaSchema) -> Option<BTreeSet<&'a str>> {
-    let varies = !schema.one_of.is_empty() || !schema.any_of.is_empty();
-    if varies || schema.additional_properties.is_some() {
+    if schema.additional_properties.is_some() {
         return None;
     }
     let mut known: BTreeSet<&str> = schema.properties.iter().map(|(name, _)| *name).collect();
@@ -337,11 +291,6 @@ fn known_members<'a>(registry: &'a Registry, schema: &'a MetaSchema) -> Option<B
 }
 
 fn nullable(registry: &Registry, schema: &MetaSchema, name: &str) -> bool {
-    match schema.properties.iter().find(|(property, _)| *property == name) {
-        Some((_, MetaSchemaRef::Inline(schema))) => schema.nullable,
-        Some((_, MetaSchemaRef::Reference(name))) => {
-            registry.schemas.get(name).is_some_and(|schema| schema.nullable)
-        }
-        None => false,
-    }
+    let property = schema.properties.iter().find(|(property, _)| *property == name);
+    property.and_then(|(_, property)| resolved(registry, property)).is_some_and(|property| property.nullable)
 }

@@ -121,12 +121,9 @@ pub(super) struct DescribedReference {
     nullable: bool,
 }
 
-/// Replaces a described reference by a plain one, because generators make another type of each `allOf`. Of a choice between a
-/// plain value and a reference, the reference remains: not all languages have such types, and it can say all that the plain
-/// value can.
+/// Replaces a described reference by a plain one, because generators make another type of each `allOf`.
 pub(super) fn plain_reference(schema: &mut Value) -> Option<DescribedReference> {
-    let parts = schema["allOf"].as_array().or_else(|| schema["anyOf"].as_array())?;
-    let reference = parts.iter().find_map(|part| part["$ref"].as_str())?.to_owned();
+    let reference = schema["allOf"].as_array()?.iter().find_map(|part| part["$ref"].as_str())?.to_owned();
     let described = DescribedReference {
         name: reference.strip_prefix(SCHEMAS)?.to_owned(),
         description: schema["description"].as_str().map(str::to_owned),
