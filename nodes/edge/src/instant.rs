@@ -28,14 +28,8 @@ impl FromStr for Date {
 crate::__string_type!(Date, "string_date", MetaSchema::new_with_format("string", "date"));
 
 /// An instant: RFC 3339 in UTC, `format: date-time`, to the millisecond.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, derive_more::From)]
 pub struct Instant(pub Timestamp);
-
-impl From<Timestamp> for Instant {
-    fn from(timestamp: Timestamp) -> Self {
-        Self(timestamp)
-    }
-}
 
 impl From<Instant> for Timestamp {
     fn from(instant: Instant) -> Self {

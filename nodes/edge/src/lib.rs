@@ -76,16 +76,11 @@ pub use metrics::{count, install as install_metrics, recorded as recorded_metric
 pub use openapi::{DataDictionary, OpenApiDocuments, lint_document};
 pub use optional_json::OptionalJson;
 pub use paging::{OptionalLimit, Paging};
-pub use payload::{
-    Json, MergePatch, Unchecked, Unread, WrittenJson, json_body, json_bytes, request_meta, response_meta,
-};
+pub use payload::*;
 pub use preference::{Prefer, PreferenceApplied};
 pub use problem::{FieldError, Problem, ProblemJson, ProblemType, problem_table, problem_types};
 pub use protocol::problems;
-pub use response::{
-    Accepted, Calendar, Created, CreatedUnversioned, Csv, JsonLines, NoContent, NoStore, Pdf, Secret,
-    WithETag, Xml,
-};
+pub use response::*;
 pub use scope::{AnyScope, Scope};
 pub use server::{
     BindError, BoundServer, CertificateError, ConnectionLimits, FastAnswer, FastPath, InProcess,

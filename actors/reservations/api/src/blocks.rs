@@ -8,7 +8,7 @@ use contracts::reservations::{
 use domain::{BlockId, HotelId, ReservationId, RoomTypeId};
 use edge::{ApiError, Created, Cursor, Expected, Json, Limit, Page, SignedIn, Unchecked, WithETag};
 use group::Failure;
-use input::{Faults, Input, Secret};
+use input::{Input, Secret};
 use poem_openapi::param::Query as Parameter;
 use poem_openapi::{Object, OpenApi};
 use spreadsheets::import::Mode;
@@ -109,8 +109,7 @@ impl Api {
         #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         new: Body<BlockDetails>,
     ) -> Result<Created<BlockResponse>, ApiError> {
-        let details = new.0;
-        let request = PutBlock { hotel, block: None, expect: None, details, new_company: None };
+        let request = PutBlock { hotel, block: None, expect: None, details: new.0, new_company: None };
         let block = self.0.call(&caller.call(), request).await?;
         let location = format!("/v1/hotels/{}/blocks/{}", block.hotel, block.id);
         Ok(Created::new(location, block.version.into(), self.response(block)))
@@ -181,24 +180,14 @@ impl Api {
     ) -> Result<WithETag<BlockResponse>, ApiError> {
         let call = caller.call();
         for _ in 0..CHANGE_ATTEMPTS {
-            let Block { id, hotel, version, mut details, .. } =
+            let Block { id, hotel, version, details, .. } =
                 self.0.call(&call, GetBlock { hotel, block }).await?;
-            let mut faults = Faults::default();
-            input::patch(&mut details, &change.0, &mut faults);
-            if !faults.is_empty() {
-                return Err(api_types::invalid(faults));
-            }
+            let details = api_types::patched(details, &change)?;
             let expect = expected.or(Some(version));
-            match self
-                .0
-                .client
-                .call(&call, PutBlock { hotel, block: Some(id), expect, details, new_company: None })
-                .await
-            {
+            let request = PutBlock { hotel, block: Some(id), expect, details, new_company: None };
+            match self.0.client.call(&call, request).await {
                 Err(Failure::Refused(Refusal::Changed)) if expected.is_none() => {}
-                result => {
-                    return Ok(self.with_etag(result.map_err(api_types::failed)?));
-                }
+                result => return Ok(self.with_etag(result.map_err(api_types::failed)?)),
             }
         }
         Err(problem(Refusal::Changed).into())
@@ -256,12 +245,9 @@ impl Api {
         #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         #[oai(name = "block_id")] id::Path(block): id::Path<BlockId>,
     ) -> Result<Json<BlockExposure>, ApiError> {
-        let found = self.0.call(&caller.call(), GetBlockExposure { hotel, block }).await?;
-        let money = |money: domain::Money| api_types::Money::new(money.amount, money.currency);
-        Ok(Json(BlockExposure {
-            booked_total: money(found.booked),
-            total_if_picked_up: money(found.if_all_picked_up),
-        }))
+        let exposure = self.0.call(&caller.call(), GetBlockExposure { hotel, block }).await?;
+        let total_if_picked_up = exposure.if_all_picked_up.into();
+        Ok(Json(BlockExposure { booked_total: exposure.booked.into(), total_if_picked_up }))
     }
 
     /// List the reservations of a block
@@ -336,13 +322,13 @@ impl Api {
         let rooms = block.rooms();
         let remaining = block.remaining();
         let night = |place: (domain::RoomTypeId, domain::Date)| {
-            let of = |counts: &RoomNights| counts.get(&place).copied().unwrap_or(0);
+            let count = |counts: &RoomNights| counts.get(&place).copied().unwrap_or(0);
             BlockNight {
                 room_type_id: Id(place.0),
                 date: api_types::date(place.1),
-                rooms: of(&rooms),
-                picked_up: of(&block.picked_up),
-                rooms_left: of(&remaining),
+                rooms: count(&rooms),
+                picked_up: count(&block.picked_up),
+                rooms_left: count(&remaining),
             }
         };
         let places: std::collections::BTreeSet<_> =

@@ -46,7 +46,7 @@ pub use refusal::{failed, problem, refused, refused_field};
 pub use restrictions::RatePlanRestriction;
 pub use retry::{claim_key, first_value};
 pub use review::{Review, ReviewAnswer, ReviewStatus};
-pub use schema::{Changed, Creation, Members, Schema, Update, changes, invalid, patched};
+pub use schema::{Changed, Creation, Members, Schema, Update, changes, invalid, patched, patched_part};
 pub use scope::Scoped;
 pub use stay::{check_period, contract_date, date, stay};
 pub use terms::PaymentDue;

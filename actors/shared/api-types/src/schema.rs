@@ -9,7 +9,7 @@ use poem_openapi::types::{ParseError, ParseFromJSON, ParseResult, ToJSON, Type};
 use serde_json::Value;
 
 /// A value in a response, or in a request if it has no read-only members.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, derive_more::From)]
 pub struct Schema<T, const USE: u8 = READ>(pub T);
 
 /// The members of a record, for `#[oai(flatten)]`.
@@ -25,12 +25,6 @@ const CREATE: u8 = 2;
 const UPDATE: u8 = 3;
 /// A [`Changed`] within the changes of a record.
 const INNER_UPDATE: u8 = 4;
-
-impl<T, const USE: u8> From<T> for Schema<T, USE> {
-    fn from(value: T) -> Self {
-        Self(value)
-    }
-}
 
 /// The faults of an input as one problem.
 pub fn invalid(faults: Faults) -> ApiError {
@@ -54,10 +48,18 @@ pub fn changes<T: Record>(body: &Unchecked<Update<T>, true>) -> Result<T, ApiErr
 ///
 /// # Errors
 /// 400 with all its faults.
-pub fn patched<T: Record>(mut record: T, body: &Unchecked<Update<T>, true>) -> Result<T, ApiError> {
+pub fn patched<T: Record>(record: T, body: &Unchecked<Update<T>, true>) -> Result<T, ApiError> {
+    patched_part(record, body)
+}
+
+/// As [`patched`], for the part of a resource that has all its writable members.
+///
+/// # Errors
+/// 400 with all its faults.
+pub fn patched_part<T: Record, R>(mut part: T, body: &Unchecked<Update<R>, true>) -> Result<T, ApiError> {
     let mut faults = Faults::default();
-    input::patch(&mut record, &body.0, &mut faults);
-    faults.or(record).map_err(invalid)
+    input::patch(&mut part, &body.0, &mut faults);
+    faults.or(part).map_err(invalid)
 }
 
 /// The changes of an object within the body of a `PATCH`. The name of `T` ends in `Update`, and only its `Option`s can be null.

@@ -8,7 +8,7 @@ use domain::{CompanyId, HotelId, ReservationId};
 use edge::{
     ApiError, Created, Expected, Json, NoContent, OptionalLimit, Page, Paging, SignedIn, Unchecked, WithETag,
 };
-use input::{Faults, Input};
+use input::Input;
 use poem_openapi::OpenApi;
 use poem_openapi::param::Query as Parameter;
 
@@ -121,10 +121,7 @@ impl Api {
     ) -> Result<WithETag<Schema<CompanyBody>>, ApiError> {
         let call = caller.call();
         let found = self.0.call(&call, GetCompany { hotel, company }).await?;
-        let mut details = found.details;
-        let mut faults = Faults::default();
-        input::patch(&mut details, &change.0, &mut faults);
-        let details = faults.or(details).map_err(api_types::invalid)?;
+        let details = api_types::patched_part(found.details, &change)?;
         let request = UpdateCompany { hotel, company, details, expect: expect.or(Some(found.version)) };
         self.0.call(&call, request).await.map(with_etag)
     }

@@ -7,7 +7,7 @@ use contracts::reservations::{
 };
 use domain::{GuestId, HotelId, ReservationId};
 use edge::{ApiError, Created, Cursor, Expected, Json, Limit, Page, SignedIn, Unchecked, WithETag};
-use input::{Faults, Input};
+use input::Input;
 use poem_openapi::param::Query as Parameter;
 use poem_openapi::{Object, OpenApi};
 use protocol::Timestamp;
@@ -214,10 +214,7 @@ impl Api {
     ) -> Result<WithETag<Schema<GuestBody>>, ApiError> {
         let call = caller.call();
         let found = self.0.call(&call, GetGuest { hotel, guest }).await?;
-        let mut details = found.details;
-        let mut faults = Faults::default();
-        input::patch(&mut details, &change.0, &mut faults);
-        let details = faults.or(details).map_err(api_types::invalid)?;
+        let details = api_types::patched_part(found.details, &change)?;
         let request = UpdateGuest { hotel, guest, details, expect: expect.or(Some(found.version)) };
         self.0.call(&call, request).await.map(with_etag)
     }
