@@ -36,6 +36,7 @@ enum ReportTable {
 
 /// The decisions that the past business days have left to staff.
 #[derive(Debug, Object)]
+#[oai(skip_serializing_if_is_none)]
 struct NightAudit {
     /// The present business date.
     date: edge::Date,
@@ -53,10 +54,8 @@ struct NightAudit {
     /// The number of enquiries that wait for an answer.
     enquiry_count: u32,
     /// Present after a restore, a recovery or an outage of more than an hour, until it is closed or for 30 days.
-    #[oai(skip_serializing_if_is_none)]
     lost_period: Option<LostPeriod>,
     /// The first night for which the hotel has neither a VAT in `taxes` nor `without_vat`. Such nights get no automatic invoice.
-    #[oai(skip_serializing_if_is_none)]
     untaxed_from: Option<edge::Date>,
     /// The room types that sell more rooms than they have numbered ones. Add the missing rooms, or lower the count.
     partly_numbered_room_type_ids: Vec<String>,

@@ -36,21 +36,20 @@ impl InvoiceFiles for InvoiceWriter {
 
     fn pdf(&self, hotel: HotelId, sequence: u64) -> BoxFuture<'_, io::Result<Vec<u8>>> {
         Box::pin(async move {
-            let token = self.credentials.service_token("reservations", None).await;
-            let call =
-                Call::bearer(token.map_err(|away| io::Error::other(away.to_string()))?, RENDER_TIMEOUT);
-            let found = self
-                .client
-                .call(&call, ListInvoiceOriginals { hotel, first: sequence, last: sequence })
-                .await;
-            let found = found.map_err(|failure| io::Error::other(failure.to_string()))?.pop();
-            let InvoiceOriginal { invoice, issued, letterhead } = found.ok_or(io::ErrorKind::NotFound)?;
+            let token = self.credentials.service_token("reservations", None).await.map_err(io_error)?;
+            let call = Call::bearer(token, RENDER_TIMEOUT);
+            let request = ListInvoiceOriginals { hotel, first: sequence, last: sequence };
+            let original = self.client.call(&call, request).await.map_err(io_error)?.pop();
+            let InvoiceOriginal { invoice, issued, letterhead } = original.ok_or(io::ErrorKind::NotFound)?;
             let letterhead = letterhead.unwrap_or_default();
-            let rendered =
-                ::reservations::invoice_pdf(&self.client, &call, &invoice, &issued, &letterhead).await;
-            rendered.map_err(|failure| io::Error::other(failure.to_string()))
+            let rendered = ::reservations::invoice_pdf(&self.client, &call, &invoice, &issued, &letterhead);
+            rendered.await.map_err(io_error)
         })
     }
+}
+
+fn io_error(failure: impl ToString) -> io::Error {
+    io::Error::other(failure.to_string())
 }
 
 macro_rules! download {

@@ -11,7 +11,7 @@ use poem_openapi::{Enum, Object};
 /// The kind of an entry. A `refund` pays out credit. A `credit_note` cancels an invoice, a `reversal` a payment, a `refund_reversal`
 /// a refund, a `write_off_reversal` a write-off, and a `settlement_reversal` a settlement.
 #[derive(Debug, Clone, Copy, Enum)]
-#[oai(rename_all = "snake_case")]
+#[oai(rename_all = "snake_case", remote = "EntryKind")]
 enum CompanyEntryKind {
     Invoice,
     CreditNote,
@@ -225,40 +225,14 @@ struct ReservationCommission {
 impl From<AccountEntry> for CompanyEntry {
     fn from(entry: AccountEntry) -> Self {
         let currency = entry.currency;
-        let (payment_method, reference, value_date) = match &entry.item {
-            AccountItem::Payment { method, reference, value_date } => {
-                (Some(Some(*method).into()), reference.clone(), value_date.map(date))
-            }
-            AccountItem::Document { .. } | AccountItem::WriteOff { .. } | AccountItem::Settlement { .. } => {
-                (None, None, None)
-            }
-        };
-        let reservations = if let AccountItem::Settlement { bookings } = &entry.item {
-            Some(bookings.iter().map(|item| CompanyReservationItem::new(item, currency)).collect())
-        } else {
-            None
-        };
-        let write_off_kind =
-            if let AccountItem::WriteOff { kind, .. } = entry.item { Some(kind.into()) } else { None };
         let allocation = |one: &Allocation| CompanyAllocation {
             entry_number: one.entry,
             invoice_id: one.invoice.as_ref().map(|invoice| Id(invoice.id)),
             amount: one.amount,
         };
-        Self {
+        let mut shown = Self {
             entry_number: entry.number,
-            kind: match entry.kind() {
-                EntryKind::Invoice => CompanyEntryKind::Invoice,
-                EntryKind::CreditNote => CompanyEntryKind::CreditNote,
-                EntryKind::Payment => CompanyEntryKind::Payment,
-                EntryKind::Reversal => CompanyEntryKind::Reversal,
-                EntryKind::Refund => CompanyEntryKind::Refund,
-                EntryKind::RefundReversal => CompanyEntryKind::RefundReversal,
-                EntryKind::WriteOff => CompanyEntryKind::WriteOff,
-                EntryKind::WriteOffReversal => CompanyEntryKind::WriteOffReversal,
-                EntryKind::Settlement => CompanyEntryKind::Settlement,
-                EntryKind::SettlementReversal => CompanyEntryKind::SettlementReversal,
-            },
+            kind: entry.kind().into(),
             date: date(entry.date),
             amount: entry.amount,
             currency: currency.to_string(),
@@ -266,35 +240,43 @@ impl From<AccountEntry> for CompanyEntry {
             invoice_id: entry.document().map(|document| Id(document.id)),
             invoice_number: entry.document().map(|document| document.number.clone()),
             due_on: entry.due_on().map(date),
-            payment_method,
-            reference,
-            value_date,
-            write_off_kind,
-            reservations,
+            payment_method: None,
+            reference: None,
+            value_date: None,
+            write_off_kind: None,
+            reservations: None,
             reason: entry.reason,
             allocations: entry.allocations.iter().map(allocation).collect(),
             cancels_entry_number: entry.cancels,
             cancelled_by_entry_number: entry.cancelled_by,
             by: entry.by,
+        };
+        match entry.item {
+            AccountItem::Document { .. } => {}
+            AccountItem::Payment { method, reference, value_date } => {
+                shown.payment_method = Some(Some(method).into());
+                shown.reference = reference;
+                shown.value_date = value_date.map(date);
+            }
+            AccountItem::WriteOff { kind, .. } => shown.write_off_kind = Some(kind.into()),
+            AccountItem::Settlement { bookings } => {
+                let items = bookings.iter().map(|item| CompanyReservationItem::new(item, currency));
+                shown.reservations = Some(items.collect());
+            }
         }
+        shown
     }
 }
 
 impl OpenAmounts {
     fn new(ages: Ages, currency: Currency) -> Self {
-        let [
-            not_due,
-            overdue_up_to_30_days,
-            overdue_up_to_60_days,
-            overdue_up_to_90_days,
-            overdue_over_90_days,
-        ] = ages.open.map(|amount| Money::new(amount, currency));
+        let open = |age: usize| Money::new(ages.open[age], currency);
         Self {
-            not_due,
-            overdue_up_to_30_days,
-            overdue_up_to_60_days,
-            overdue_up_to_90_days,
-            overdue_over_90_days,
+            not_due: open(0),
+            overdue_up_to_30_days: open(1),
+            overdue_up_to_60_days: open(2),
+            overdue_up_to_90_days: open(3),
+            overdue_over_90_days: open(4),
             credit: Money::new(ages.credit, currency),
             balance: Balance::new(ages.balance(), currency),
         }
@@ -303,33 +285,22 @@ impl OpenAmounts {
 
 impl From<Account> for CompanyAccount {
     fn from(account: Account) -> Self {
-        let Account {
-            today,
-            currency,
-            ages,
-            open_items,
-            uninvoiced,
-            uninvoiced_total,
-            unsettled,
-            unsettled_total,
-        } = account;
+        let currency = account.currency;
         let reservation = |one: Uninvoiced| UninvoicedReservation {
             reservation_id: Id(one.reservation),
             from: date(one.dates.0),
             to: date(one.dates.1),
             total: Balance::new(one.amount, currency),
         };
+        let unsettled = account.unsettled.iter().map(|(_, item)| CompanyReservationItem::new(item, currency));
         Self {
-            date: date(today),
-            ages: OpenAmounts::new(ages, currency),
-            open_items: open_items.into_iter().map(CompanyEntry::from).collect(),
-            uninvoiced_reservations: uninvoiced.into_iter().map(reservation).collect(),
-            uninvoiced_total: Balance::new(uninvoiced_total, currency),
-            unsettled_reservations: unsettled
-                .iter()
-                .map(|(_, item)| CompanyReservationItem::new(item, currency))
-                .collect(),
-            unsettled_total: Balance::new(unsettled_total, currency),
+            date: date(account.today),
+            ages: OpenAmounts::new(account.ages, currency),
+            open_items: account.open_items.into_iter().map(CompanyEntry::from).collect(),
+            uninvoiced_reservations: account.uninvoiced.into_iter().map(reservation).collect(),
+            uninvoiced_total: Balance::new(account.uninvoiced_total, currency),
+            unsettled_reservations: unsettled.collect(),
+            unsettled_total: Balance::new(account.unsettled_total, currency),
         }
     }
 }

@@ -4,6 +4,7 @@ use api_types::{Balance, Id};
 use contracts::reservations::{FolioLine, Note, Reservation, TimelineEntry};
 use domain::StayId;
 use poem_openapi::Object;
+use protocol::Timestamp;
 
 use super::messages::ReservationMessage;
 
@@ -32,73 +33,58 @@ pub(super) struct HistoryEntry {
     sent_message: Option<ReservationMessage>,
 }
 
-pub(super) fn entries(reservation: Reservation, notes: Vec<Note>) -> Vec<HistoryEntry> {
-    let (id, currency) = (reservation.id, reservation.currency);
-    let prices = reservation.terms.agreed_prices.into_iter().map(|price| HistoryEntry {
-        at: price.at.into(),
-        what: "price_agreed".to_owned(),
-        by: Some(price.by),
-        by_name: None,
-        total: Some(Balance::new(price.total, currency)),
-        list_total: Some(Balance::new(price.list_total, currency)),
-        text: None,
-        stay_id: None,
-        sent_message: None,
-    });
-    let events = reservation.timeline.into_iter().map(|TimelineEntry { at, event, by, stay }| HistoryEntry {
-        stay_id: stay.map(|stay| Id(StayId::new(id, stay))),
-        at: at.into(),
-        what: event.into_str().to_owned(),
-        by,
-        text: None,
-        sent_message: None,
-        by_name: None,
-        total: None,
-        list_total: None,
-    });
-    let notes = notes.into_iter().map(|Note { at, by, text, is_override, .. }| HistoryEntry {
-        at: at.into(),
-        what: if is_override { "restrictions_overridden" } else { "note" }.to_owned(),
-        by: Some(by),
-        text: Some(text),
-        stay_id: None,
-        sent_message: None,
-        by_name: None,
-        total: None,
-        list_total: None,
-    });
-    let messages =
-        reservation.correspondence.messages.into_iter().enumerate().map(|(index, message)| HistoryEntry {
-            at: message.at.into(),
-            what: "message".to_owned(),
-            by: Some(message.by.clone()),
-            text: None,
-            stay_id: None,
-            sent_message: Some(ReservationMessage::of(index, message)),
+impl HistoryEntry {
+    fn new(at: Timestamp, what: &str, by: Option<String>) -> Self {
+        Self {
+            at: at.into(),
+            what: what.to_owned(),
+            by,
             by_name: None,
             total: None,
             list_total: None,
-        });
+            text: None,
+            stay_id: None,
+            sent_message: None,
+        }
+    }
+}
+
+pub(super) fn entries(reservation: Reservation, notes: Vec<Note>) -> Vec<HistoryEntry> {
+    let (id, currency) = (reservation.id, reservation.currency);
+    let stay_id = |stay| Id(StayId::new(id, stay));
+    let prices = reservation.terms.agreed_prices.into_iter().map(|price| HistoryEntry {
+        total: Some(Balance::new(price.total, currency)),
+        list_total: Some(Balance::new(price.list_total, currency)),
+        ..HistoryEntry::new(price.at, "price_agreed", Some(price.by))
+    });
+    let events = reservation.timeline.into_iter().map(|TimelineEntry { at, event, by, stay }| HistoryEntry {
+        stay_id: stay.map(stay_id),
+        ..HistoryEntry::new(at, event.into_str(), by)
+    });
+    let notes = notes.into_iter().map(|Note { at, by, text, is_override, .. }| HistoryEntry {
+        text: Some(text),
+        ..HistoryEntry::new(at, if is_override { "restrictions_overridden" } else { "note" }, Some(by))
+    });
+    let messages = reservation.correspondence.messages.into_iter().enumerate().map(|(index, message)| {
+        let entry = HistoryEntry::new(message.at, "message", Some(message.by.clone()));
+        HistoryEntry { sent_message: Some(ReservationMessage::of(index, message)), ..entry }
+    });
     // The copy of a line that has moved, and the parts of one that was split, have the author of the first posting.
     let is_copy = |line: &FolioLine| line.reverses.is_none() && line.moved_from.or(line.split_from).is_some();
     let lines = reservation.folio.lines.into_iter().filter(|line| !is_copy(line) && !line.is_taken_over());
-    let lines = lines.filter(|line| line.by.is_some() && line.replaces.is_none()).map(|line| HistoryEntry {
-        at: line.posted_at.into(),
-        what: if line.is_moved_away() {
+    let lines = lines.filter(|line| line.by.is_some() && line.replaces.is_none()).map(|line| {
+        let what = if line.is_moved_away() {
             "line_moved"
         } else if line.is_split_away() || (line.item.is_share() && line.reverses.is_none()) {
             "line_split"
         } else {
             "line_posted"
+        };
+        HistoryEntry {
+            text: Some(guest_texts::folio_text(guest_texts::Locale::DEFAULT, &line.item, line.amount)),
+            stay_id: line.stay.map(stay_id),
+            ..HistoryEntry::new(line.posted_at, what, line.by)
         }
-        .to_owned(),
-        text: Some(guest_texts::folio_text(guest_texts::Locale::DEFAULT, &line.item, line.amount)),
-        by: line.by,
-        sent_message: None,
-        by_name: None,
-        total: None,
-        list_total: None,
-        stay_id: line.stay.map(|stay| Id(StayId::new(id, stay))),
     });
     let mut entries: Vec<_> = events.chain(prices).chain(notes).chain(messages).chain(lines).collect();
     // Stable: events of one instant keep their order.

@@ -35,7 +35,7 @@ struct ReservationMessageCreate {
 
 /// Whether the mail server has accepted an email. One that has `failed` is not tried again.
 #[derive(Debug, Clone, Copy, Enum)]
-#[oai(rename_all = "snake_case")]
+#[oai(rename_all = "snake_case", remote = "contract::MessageStatus")]
 enum ReservationMessageStatus {
     Queued,
     Sent,
@@ -68,11 +68,7 @@ impl ReservationMessage {
             subject: Some(message.subject).filter(|subject| !subject.is_empty()),
             text: message.text,
             invoice_number: message.invoice,
-            status: match message.status {
-                contract::MessageStatus::Queued => ReservationMessageStatus::Queued,
-                contract::MessageStatus::Sent => ReservationMessageStatus::Sent,
-                contract::MessageStatus::Failed => ReservationMessageStatus::Failed,
-            },
+            status: message.status.into(),
         }
     }
 }
@@ -97,23 +93,13 @@ impl Api {
         new: Body<ReservationMessageCreate>,
     ) -> Result<CreatedUnversioned<ReservationMessage>, ApiError> {
         let ReservationMessageCreate { email, subject, text, invoice_id } = new.0;
-        let request = SendMessage {
-            expect,
-            reservation,
-            to: email,
-            subject: subject.unwrap_or_default(),
-            text,
-            invoice: invoice_id,
-        };
-        let mut found = self.0.call(&caller.call(), request).await?;
+        let subject = subject.unwrap_or_default();
+        let request = SendMessage { expect, reservation, to: email, subject, text, invoice: invoice_id };
+        let mut messages = self.0.call(&caller.call(), request).await?.correspondence.messages;
         // The reply to a repeated request has no messages after an erasure.
-        let message = found
-            .correspondence
-            .messages
-            .pop()
-            .ok_or_else(|| crate::problem(contract::Refusal::GuestErased))?;
-        let value = ReservationMessage::of(found.correspondence.messages.len(), message);
-        let location = format!("/v1/reservations/{}/messages/{}", found.id, value.id);
+        let message = messages.pop().ok_or_else(|| crate::problem(contract::Refusal::GuestErased))?;
+        let value = ReservationMessage::of(messages.len(), message);
+        let location = format!("/v1/reservations/{reservation}/messages/{}", value.id);
         Ok(CreatedUnversioned { location, value })
     }
 
@@ -135,8 +121,8 @@ impl Api {
         let call = caller.call();
         // Only staff passes this query, while the owner can read the reservation too.
         self.0.call(&call, ListNotes { reservation }).await?;
-        let found = self.0.call(&call, GetReservation { reservation }).await?;
-        let (index, message) = numbered(found.correspondence.messages, &message_id)?;
+        let messages = self.0.call(&call, GetReservation { reservation }).await?.correspondence.messages;
+        let (index, message) = numbered(messages, &message_id)?;
         Ok(Json(ReservationMessage::of(index, message)))
     }
 

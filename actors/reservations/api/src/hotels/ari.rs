@@ -95,10 +95,8 @@ impl Api {
         let nights_max = AMOUNTS_MAX / on_sale().map(amounts).sum::<usize>().max(1);
         let max = reservations::CALENDAR_NIGHTS_MAX.min(nights_max as i32);
         if nights.to >= nights.from.plus_days(max) {
-            return Err(crate::problem(Refusal::Invalid(InvalidField::TooManyNights {
-                max: max.unsigned_abs(),
-            }))
-            .into());
+            let why = InvalidField::TooManyNights { max: max.unsigned_abs() };
+            return Err(crate::problem(Refusal::Invalid(why)).into());
         }
         let ids = on_sale().map(|room_type| room_type.id).collect::<Vec<_>>();
         let mut room_types = Vec::new();

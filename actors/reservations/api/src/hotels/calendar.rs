@@ -189,16 +189,9 @@ impl Api {
     ) -> Result<WithETag<CalendarUpdateResult>, ApiError> {
         let edits =
             room_types.iter().flat_map(|one| one.updates.iter().map(|update| update.edit(one.room_type_id)));
-        let request = SetCalendar {
-            hotel,
-            edits: edits.collect(),
-            expect,
-            allows_zero_price: room_types
-                .iter()
-                .flat_map(|one| &one.updates)
-                .any(|one| one.allows_zero_price()),
-            is_dry_run,
-        };
+        let allows_zero_price =
+            room_types.iter().flat_map(|one| &one.updates).any(Changes::allows_zero_price);
+        let request = SetCalendar { hotel, edits: edits.collect(), expect, allows_zero_price, is_dry_run };
         let outcome = self.0.call(&caller.call(), request).await?;
         let result =
             CalendarUpdateResult { night_count: outcome.nights, room_type_count: outcome.room_types };

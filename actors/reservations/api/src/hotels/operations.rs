@@ -10,7 +10,7 @@ use edge::{
     ApiError, Created, Cursor, Expected, Json, Limit, OptionalLimit, Page, Paging, SignedIn, Unchecked,
     WithETag, WrittenBack,
 };
-use group::Call;
+
 use input::{Faults, Input};
 use poem_openapi::param::Query as Parameter;
 use poem_openapi::{Object, OpenApi};
@@ -150,7 +150,7 @@ impl Api {
         #[oai(scope = "scope::HOTEL_READ")] caller: SignedIn,
         #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
     ) -> Result<WithETag<HotelResponse>, ApiError> {
-        self.read(&caller.call(), hotel).await.map(with_etag)
+        self.0.call(&caller.call(), GetManagedHotel { hotel }).await.map(with_etag)
     }
 
     /// Change a hotel
@@ -178,7 +178,7 @@ impl Api {
         if dry_run.0 {
             let found = self.0.call(&call, GetManagedHotel { hotel }).await?;
             if expect.is_some_and(|version| version != found.version) {
-                return Err(rejection(group::Failure::Refused(Refusal::Changed).into(), ""));
+                return Err(crate::problem(Refusal::Changed).into());
             }
             let preview = hotels::preview(&self.0.client, &call, &found.hotel, &edit(&found)).await;
             let (hotel, preview) = preview.map_err(|why| rejection(why, ""))?;
@@ -229,7 +229,7 @@ impl Api {
         #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         new: Unchecked<Creation<RoomTypeInput>>,
     ) -> Result<Created<Schema<RoomTypeInput>>, ApiError> {
-        let found = self.read(&caller.call(), hotel).await?;
+        let found = self.0.call(&caller.call(), GetManagedHotel { hotel }).await?;
         let mut faults = Faults::default();
         let new = faults.at("room_types/0", |faults| RoomTypeInput::read(&new.0, faults));
         let call = caller.call();
@@ -284,12 +284,6 @@ impl Api {
         };
         let entries = Entries::of(&self.0, &caller, hotel).if_match(expect);
         entries.update::<RoomTypeInput>(&room_type.to_string(), patch).await
-    }
-}
-
-impl Api {
-    async fn read(&self, call: &Call, hotel: HotelId) -> Result<ManagedHotel, ApiError> {
-        self.0.call(call, GetManagedHotel { hotel }).await
     }
 }
 

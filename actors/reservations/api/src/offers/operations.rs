@@ -91,11 +91,10 @@ impl Api {
             (Some(_), None) => {
                 return Err(ApiError::invalid("/stay_id", "only-with", "only with `reservation_id`"));
             }
-            (Some(id), Some(reservation)) => Some(api_types::stay_in_body(
-                reservation,
-                api_types::id_in_body(&id, "/stay_id")?,
-                "/stay_id",
-            )?),
+            (Some(id), Some(reservation)) => {
+                let stay = api_types::id_in_body(&id, "/stay_id")?;
+                Some(api_types::stay_in_body(reservation, stay, "/stay_id")?)
+            }
         };
         let unnamed = match change_of {
             Some(reservation) => GetOffers::as_booked(

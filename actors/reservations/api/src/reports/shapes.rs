@@ -8,13 +8,9 @@ use contracts::reservations::{
 use domain::{Currency, Percent};
 use poem_openapi::Object;
 
-/// The figures of a date. Revenue is without taxes, and after discounts.
+/// The members that a day and a period have in common.
 #[derive(Debug, Object)]
-pub(super) struct PerformanceDay {
-    /// The date on which the night begins.
-    date: edge::Date,
-    /// Whether the night audit has closed the day. Only an import of stays on this date can then change its figures.
-    closed: bool,
+struct Figures {
     /// The inventory, without rooms that are out of order.
     rooms_available: i64,
     /// The rooms that are out of order.
@@ -43,16 +39,12 @@ pub(super) struct PerformanceDay {
     adr: Balance,
     /// `room_revenue` for each available room.
     revpar: Balance,
-    /// The rooms that were booked in the last 7 days, less those that were cancelled. For a closed day, these are the days before its end.
-    pick_up: i64,
 }
 
-impl PerformanceDay {
-    pub(super) fn new(comparison: &Comparison, (date, sums): ReportDay) -> Self {
-        let money = |amount| Balance::new(amount, comparison.books.currency);
+impl Figures {
+    fn new(sums: &Performance, currency: Currency) -> Self {
+        let money = |amount| Balance::new(amount, currency);
         Self {
-            date: api_types::date(date),
-            closed: comparison.is_closed(date),
             rooms_available: sums.rooms_available,
             rooms_closed: sums.rooms_closed,
             rooms_sold: sums.rooms_sold,
@@ -67,6 +59,29 @@ impl PerformanceDay {
             occupancy_percent: sums.occupancy_permille() as f64 / 10.0,
             adr: money(sums.adr()),
             revpar: money(sums.revpar()),
+        }
+    }
+}
+
+/// The figures of a date. Revenue is without taxes, and after discounts.
+#[derive(Debug, Object)]
+pub(super) struct PerformanceDay {
+    /// The date on which the night begins.
+    date: edge::Date,
+    /// Whether the night audit has closed the day. Only an import of stays on this date can then change its figures.
+    closed: bool,
+    #[oai(flatten)]
+    figures: Figures,
+    /// The rooms that were booked in the last 7 days, less those that were cancelled. For a closed day, these are the days before its end.
+    pick_up: i64,
+}
+
+impl PerformanceDay {
+    pub(super) fn new(comparison: &Comparison, (date, sums): ReportDay) -> Self {
+        Self {
+            date: api_types::date(date),
+            closed: comparison.is_closed(date),
+            figures: Figures::new(&sums, comparison.books.currency),
             pick_up: sums.pick_up,
         }
     }
@@ -96,34 +111,8 @@ impl ReportSummary {
 /// The sums of a period. Revenue is without taxes, and after discounts.
 #[derive(Debug, Object)]
 struct ReportPeriod {
-    /// The inventory, without rooms that are out of order.
-    rooms_available: i64,
-    /// The rooms that are out of order.
-    rooms_closed: i64,
-    /// Without holds, cancellations, no-shows and day use.
-    rooms_sold: i64,
-    /// The rooms sold whose price is unknown or 0.
-    unpriced_rooms: i64,
-    /// One for each person and night.
-    guest_nights: i64,
-    /// Nights without their meals, and day use.
-    room_revenue: Balance,
-    /// The meals in the price of nights.
-    meal_revenue: Balance,
-    /// Extras and incidentals.
-    other_revenue: Balance,
-    /// Fees, such as for cancellations and no-shows.
-    fee_revenue: Balance,
-    /// The service charges.
-    service_charges: Balance,
-    /// Rooms, meals, other revenue, fees and service charges.
-    total_revenue: Balance,
-    /// `rooms_sold` in percent of `rooms_available`.
-    occupancy_percent: f64,
-    /// The average daily rate: `room_revenue` for each room sold, without `unpriced_rooms`.
-    adr: Balance,
-    /// `room_revenue` for each available room.
-    revpar: Balance,
+    #[oai(flatten)]
+    figures: Figures,
     /// By room type, the highest revenue first.
     room_types: Vec<ReportRoomType>,
     /// By source, the highest revenue first.
@@ -276,20 +265,7 @@ impl ReportPeriod {
             guest_nights: one.guest_nights,
         };
         Self {
-            rooms_available: sums.rooms_available,
-            rooms_closed: sums.rooms_closed,
-            rooms_sold: sums.rooms_sold,
-            unpriced_rooms: sums.unpriced_rooms,
-            guest_nights: sums.guest_nights,
-            room_revenue: money(sums.room_revenue),
-            meal_revenue: money(sums.meal_revenue),
-            other_revenue: money(sums.other_revenue),
-            fee_revenue: money(sums.fee_revenue),
-            service_charges: money(sums.service_charges),
-            total_revenue: money(sums.total_revenue()),
-            occupancy_percent: sums.occupancy_permille() as f64 / 10.0,
-            adr: money(sums.adr()),
-            revpar: money(sums.revpar()),
+            figures: Figures::new(&sums, currency),
             room_types: report.room_types.iter().map(room_type).collect(),
             sources: report.sources.iter().map(source).collect(),
             taxes: report.taxes.iter().map(tax).collect(),

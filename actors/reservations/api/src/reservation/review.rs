@@ -53,10 +53,7 @@ impl Shared {
         reservation: ReservationId,
     ) -> Result<Option<contracts::search::Review>, ApiError> {
         let found = self.client.call(&self.service_call().await?, GetReviewOfStay { reservation }).await;
-        found.map_err(|failure| {
-            edge::api_error(failure, |refusal: contracts::search::Refusal| {
-                api_types::refused(&edge::problem_types::NOT_FOUND, &refusal)
-            })
-        })
+        let missing = |refusal| api_types::refused(&edge::problem_types::NOT_FOUND, &refusal);
+        found.map_err(|failure| edge::api_error(failure, missing))
     }
 }

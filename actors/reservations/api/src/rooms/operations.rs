@@ -125,11 +125,8 @@ impl Api {
         new: Body<RoomInput>,
     ) -> Result<Created<Room>, ApiError> {
         let RoomInput { number, room_type } = new.0;
-        let room = self
-            .0
-            .call(&caller.call(), AddRooms { hotel, rooms: vec![(number, room_type)] })
-            .await?
-            .remove(0);
+        let request = AddRooms { hotel, rooms: vec![(number, room_type)] };
+        let room = self.0.call(&caller.call(), request).await?.remove(0);
         let read = self.read(&caller, hotel, room.id).await?;
         Ok(Created::new(format!("/v1/hotels/{hotel}/rooms/{}", room.id), room.version.into(), read.value))
     }

@@ -37,6 +37,7 @@ struct TapeChart {
 
 /// Consecutive nights of a stay in one room.
 #[derive(Object, derive_more::Debug)]
+#[oai(skip_serializing_if_is_none)]
 // Personal data is never logged.
 #[debug("TapeChartBar")]
 struct TapeChartBar {
@@ -51,7 +52,6 @@ struct TapeChartBar {
     /// The type of the room.
     room_type_id: Id<RoomTypeId>,
     /// Absent if no room is free for all these nights.
-    #[oai(skip_serializing_if_is_none)]
     room_id: Option<Id<RoomId>>,
     /// The first night.
     from: edge::Date,
@@ -60,7 +60,6 @@ struct TapeChartBar {
     /// Whether staff has chosen the room. Otherwise it can change until the guest arrives.
     locked: bool,
     /// The last day of an open option. It has no room until it is confirmed.
-    #[oai(skip_serializing_if_is_none)]
     option_until: Option<edge::Date>,
 }
 

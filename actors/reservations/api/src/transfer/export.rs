@@ -241,11 +241,10 @@ impl Api {
         }
         let list = self.0.cursors.list_for(&caller, &("exportInvoices", hotel));
         let request = newest_invoices(hotel, list.decode(cursor.0)?, limit.0.with_next());
-        let found = self.0.call(&caller.call(), request).await?;
-        let Page { items: found, next_cursor, .. } =
-            list.page(found, limit.0, |status| status.invoice.content.sequence);
+        let invoices = self.0.call(&caller.call(), request).await?;
+        let page = list.page(invoices, limit.0, |status| status.invoice.content.sequence);
         let mut items = Vec::new();
-        let sequences = found.iter().map(|status| status.invoice.content.sequence);
+        let sequences = page.items.iter().map(|status| status.invoice.content.sequence);
         let (mut first, last) = (sequences.clone().min().unwrap_or(1), sequences.max().unwrap_or(0));
         while first <= last {
             for original in self.0.call(&caller.call(), ListInvoiceOriginals { hotel, first, last }).await? {
@@ -255,7 +254,7 @@ impl Api {
             }
         }
         items.reverse();
-        Ok(Json(Page::new(items, next_cursor)))
+        Ok(Json(Page::new(items, page.next_cursor)))
     }
 
     /// Import the invoices of an export

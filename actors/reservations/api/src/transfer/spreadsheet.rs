@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use api_types::{Body, id, scope};
-use contracts::reservations::Refusal;
+
 use domain::HotelId;
 use edge::{ApiError, Json, SignedIn};
 use input::{Code, Faults, Input, Secret, Shape, Value};
@@ -14,7 +14,7 @@ use spreadsheets::file::Table;
 use spreadsheets::import::{self, Choices, Layout, Mode, RepeatedRows, Summary};
 use spreadsheets::{DateOrder, DecimalMark, LineError, Question, Upload};
 
-use crate::{Shared, Tag, problem};
+use crate::{Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
 
@@ -100,19 +100,17 @@ struct ReservationImportGuess {
 
 /// A reason why a file cannot be imported.
 #[derive(Debug, Object)]
+#[oai(skip_serializing_if_is_none)]
 pub(crate) struct ReservationImportError {
     /// The line of the file, from 1.
     line: u64,
     /// The column; absent if the error is about the whole line.
-    #[oai(skip_serializing_if_is_none)]
     column: Option<String>,
     /// The reason.
     detail: String,
     /// The member of the request that can settle it, such as `values` or `date_order`; absent if the file has to change.
-    #[oai(skip_serializing_if_is_none)]
     settled_by: Option<String>,
     /// The value that needs a meaning in `values`.
-    #[oai(skip_serializing_if_is_none)]
     value: Option<String>,
 }
 
@@ -204,7 +202,7 @@ impl Api {
                 unread_columns = layout.unread_columns();
                 let summary = import::run(&self.0.client, &unkeyed, &hotel, &layout, &mut upload, mode)
                     .await
-                    .map_err(|failure| edge::api_error::<Refusal>(failure, problem))?;
+                    .map_err(api_types::failed)?;
                 (guess.into_iter().chain(layout.guesses()).chain(summary.guesses(locale)).collect(), summary)
             }
             Err(error) => (Vec::new(), Summary { errors: vec![error], ..Summary::default() }),

@@ -26,15 +26,12 @@ impl ReservationRecord {
     ) -> Self {
         let guest = &found.booker.guest;
         let details = &found.booker.details;
-        let reference = found
-            .origin
-            .source
-            .external_id()
-            .map_or_else(|| BookingNumber::from(found.id).to_string(), |(_, id)| id.to_owned());
-        let channel = if let Source::Channel { revision, commission, .. } = found.origin.source {
-            Some((revision, commission))
-        } else {
-            None
+        let source = &found.origin.source;
+        let booking_number = || BookingNumber::from(found.id).to_string();
+        let reference = source.external_id().map_or_else(booking_number, |(_, id)| id.to_owned());
+        let channel = match *source {
+            Source::Channel { revision, commission, .. } => Some((revision, commission)),
+            _ => None,
         };
         let standing = || found.folio.standing().map(|(_, line)| line);
         let numbered = |(one, status): (&Stay, StayStatus)| {
@@ -48,7 +45,7 @@ impl ReservationRecord {
         Self {
             id: Some(found.id.to_string()),
             reference,
-            source: found.origin.source.name().to_owned(),
+            source: source.name().to_owned(),
             revision: channel.map(|(revision, _)| revision),
             commission: channel.map(|(_, commission)| Money::new(commission, found.currency)),
             portal: portal(found),
@@ -194,13 +191,8 @@ fn payment(found: &Reservation, line: &FolioLine) -> Option<RecordPayment> {
         FolioItem::Payment { payment: id }
         | FolioItem::Refund { payment: id, .. }
         | FolioItem::Chargeback { payment: id } => {
-            let method = found
-                .billing
-                .payments
-                .iter()
-                .find(|payment| payment.id == id)
-                .and_then(|payment| payment.method);
-            method.map_or(PaymentKind::Online, PaymentKind::AtHotel)
+            let payment = found.billing.payments.iter().find(|payment| payment.id == id);
+            payment.and_then(|payment| payment.method).map_or(PaymentKind::Online, PaymentKind::AtHotel)
         }
         FolioItem::PaidElsewhere | FolioItem::PaidAtChannel | FolioItem::Collected => PaymentKind::Elsewhere,
         FolioItem::PaidBack { method } => PaymentKind::AtHotel(method),
