@@ -142,8 +142,8 @@ impl Api {
         day: Parameter<Option<edge::Date>>,
     ) -> Result<Json<CashDay>, ApiError> {
         let request = GetCashDay { hotel, date: day.0.map(contract_date), after: 0, limit: 0 };
-        let found = self.0.call(&caller.call(), request).await?;
-        let subjects: Vec<&str> = found.people.iter().filter_map(|sums| sums.by.as_deref()).collect();
+        let cash_day = self.0.call(&caller.call(), request).await?;
+        let subjects: Vec<&str> = cash_day.people.iter().filter_map(|sums| sums.by.as_deref()).collect();
         let authors = self.0.authors(&caller.call(), hotel, subjects).await;
         let method = |sums: PaymentFigures| CashDayMethod {
             payment_method: sums.method.as_str().to_owned(),
@@ -159,11 +159,11 @@ impl Api {
             difference_amount: sums.difference,
         };
         Ok(Json(CashDay {
-            date: date(found.date),
-            opening_balance: Balance::new(found.opening, found.currency),
-            closing_balance: Balance::new(found.closing, found.currency),
-            takings: found.takings.into_iter().map(method).collect(),
-            cashiers: found.people.into_iter().map(person).collect(),
+            date: date(cash_day.date),
+            opening_balance: Balance::new(cash_day.opening, cash_day.currency),
+            closing_balance: Balance::new(cash_day.closing, cash_day.currency),
+            takings: cash_day.takings.into_iter().map(method).collect(),
+            cashiers: cash_day.people.into_iter().map(person).collect(),
         }))
     }
 
@@ -187,10 +187,10 @@ impl Api {
         let position: Option<(domain::Date, u32)> = list.decode(cursor.0)?;
         let (date, after) = position.map_or((wanted, 0), |(date, number)| (Some(date), number));
         let request = GetCashDay { hotel, date, after, limit: limit.0.with_next() };
-        let found = self.0.call(&caller.call(), request).await?.entries;
-        let subjects: Vec<&str> = found.iter().filter_map(|entry| entry.by.as_deref()).collect();
+        let entries = self.0.call(&caller.call(), request).await?.entries;
+        let subjects: Vec<&str> = entries.iter().filter_map(|entry| entry.by.as_deref()).collect();
         let authors = self.0.authors(&caller.call(), hotel, subjects).await;
-        let page = list.page(found, limit.0, |entry| (entry.date, entry.number));
+        let page = list.page(entries, limit.0, |entry| (entry.date, entry.number));
         Ok(Json(page.map(|entry| CashEntry::new(entry, &authors))))
     }
 
@@ -229,8 +229,8 @@ impl Api {
         let request = GetCashDay { hotel, date: None, after: number, limit: 0 };
         let day = self.0.call(&caller.call(), request).await?.date;
         let request = GetCashDay { hotel, date: Some(day), after: number.saturating_sub(1), limit: 1 };
-        let found = self.0.call(&caller.call(), request).await?.entries.pop();
-        let entry = found.filter(|entry| entry.number == number);
+        let entry = self.0.call(&caller.call(), request).await?.entries.pop();
+        let entry = entry.filter(|entry| entry.number == number);
         let entry = entry.ok_or_else(|| ApiError::not_found("The cash book has no such entry."))?;
         Ok(Json(self.named(&caller, entry).await))
     }

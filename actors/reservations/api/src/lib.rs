@@ -231,7 +231,7 @@ impl Shared {
         // Only the refund and the charges of confirmed ones depend on the time at the hotel.
         let confirmed = reservations
             .iter()
-            .filter(|found| matches!(found.status(), Status::Confirmed | Status::CheckedIn));
+            .filter(|reservation| matches!(reservation.status(), Status::Confirmed | Status::CheckedIn));
         let hotels: BTreeSet<_> = confirmed.map(|reservation| reservation.hotel).collect();
         let read = |hotel| async move { (hotel, hotel_time(&self.client, call, &self.links, hotel).await) };
         let times: BTreeMap<_, _> = join_all(hotels.into_iter().map(read)).await.into_iter().collect();
@@ -239,15 +239,15 @@ impl Shared {
         // The call that returned the reservations has verified the token. A hold has no record, and is the hot path.
         let is_linked = reservations.iter().any(Reservation::was_confirmed);
         let caller = call.token.as_deref().filter(|_| is_linked).and_then(token::unverified_principal);
-        let response = |mut found: Reservation| {
+        let response = |mut reservation: Reservation| {
             // The id would tell a booker whether an address is that of an earlier guest.
-            let is_staff = is_staff(caller.as_ref(), found.hotel);
+            let is_staff = is_staff(caller.as_ref(), reservation.hotel);
             if !is_staff {
-                found.detach_guests();
+                reservation.detach_guests();
             }
-            let now = time_at(found.hotel);
-            let url = self.payment_url(call, &found);
-            let mut response = ReservationResponse::new(found, now, is_staff);
+            let now = time_at(reservation.hotel);
+            let url = self.payment_url(call, &reservation);
+            let mut response = ReservationResponse::new(reservation, now, is_staff);
             response.payment.url = url;
             response
         };

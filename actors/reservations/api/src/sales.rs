@@ -160,15 +160,15 @@ impl Api {
             let list = self.0.cursors.list_for(&caller, &("listSales by change", hotel, since));
             let after = list.decode(cursor.0)?.unwrap_or((since, 0));
             let request = ListChangedSales { hotel, after, limit: limit.0.with_next() };
-            let found = self.0.call(&caller.call(), request).await?;
-            let page = list.page(found, limit.0, |sale| (sale.updated_at(), sale.number));
+            let sales = self.0.call(&caller.call(), request).await?;
+            let page = list.page(sales, limit.0, |sale| (sale.updated_at(), sale.number));
             return Ok(Json(page.map(Sale::from)));
         }
         let list = self.0.cursors.list_for(&caller, &("listSales", hotel));
         let before: Option<u32> = list.decode(cursor.0)?;
         let request = ListSales { hotel, before, limit: limit.0.with_next() };
-        let found = self.0.call(&caller.call(), request).await?;
-        Ok(Json(list.page(found, limit.0, |sale| sale.number).map(Sale::from)))
+        let sales = self.0.call(&caller.call(), request).await?;
+        Ok(Json(list.page(sales, limit.0, |sale| sale.number).map(Sale::from)))
     }
 
     /// Record a sale without a booking

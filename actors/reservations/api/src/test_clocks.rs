@@ -96,9 +96,9 @@ impl Api {
 
         let request = ListTestClocks { after, limit: limit.0.with_next() };
         let pages = self.0.list_for_staff(&caller.call(), request).await?;
-        let mut found: Vec<_> = pages.replies.into_iter().flatten().collect();
-        found.sort_by_key(|clock| clock.hotel);
-        let page = list.page(found, limit.0, |last| last.hotel);
+        let mut clocks: Vec<_> = pages.replies.into_iter().flatten().collect();
+        clocks.sort_by_key(|clock| clock.hotel);
+        let page = list.page(clocks, limit.0, |last| last.hotel);
         Ok(Json(Page { unreachable: pages.missing, ..page.map(TestClock::from) }))
     }
 

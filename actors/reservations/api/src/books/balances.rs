@@ -58,12 +58,12 @@ impl Api {
         let date = day(date.0);
         let call = caller.call();
         let request = GetBalances { hotel, date, ledger: None, after: None, limit: 1 };
-        let mut found = self.0.call(&call, request).await?;
+        let mut balances = self.0.call(&call, request).await?;
         let settings = self.0.hotel(&call, hotel).await?.accounting;
-        let start = settings.fiscal_year_start(date.min(found.books.open_day));
-        let opened = use_cases::books::open_year(&self.0.client, &call, hotel, start, &mut found).await;
+        let start = settings.fiscal_year_start(date.min(balances.books.open_day));
+        let opened = use_cases::books::open_year(&self.0.client, &call, hotel, start, &mut balances).await;
         opened.map_err(api_types::failed)?;
-        let Balances { books, accounts, .. } = found;
+        let Balances { books, accounts, .. } = balances;
         Ok(Json(TrialBalance {
             date: api_types::date(date.min(books.open_day)),
             preview: date >= books.open_day,
@@ -104,26 +104,26 @@ impl Api {
         let position = list.decode::<(Option<ReservationId>, Option<LedgerAccount>)>(cursor.0)?;
         let (after, after_account) = position.unwrap_or_default();
         let request = GetBalances { hotel, date, ledger: ledger.clone(), after, limit: limit as u32 };
-        let found = self.0.call(&call, request).await?;
+        let balances = self.0.call(&call, request).await?;
         let settings = self.0.hotel(&call, hotel).await?.accounting;
         let item = |reservation: Option<ReservationId>, parts: &[reservations::JournalPosting]| {
             let accounts = JournalPosting::all(parts, &settings);
             let company_id = accounts.first().and_then(|first| first.company_id);
-            let company = found.companies.iter().find(|(id, _)| Some(Id(*id)) == company_id);
+            let company = balances.companies.iter().find(|(id, _)| Some(Id(*id)) == company_id);
             let sum = parts.iter().fold(0_i64, |sum, part| sum.wrapping_add(part.amount));
             LedgerBalance {
                 reservation_id: reservation.map(Id),
                 company_name: company.map(|(_, name)| name.clone()),
                 company_id,
-                balance: Balance::new(sum, found.books.currency),
+                balance: Balance::new(sum, balances.books.currency),
                 accounts,
             }
         };
         let (items, next) = if ledger.is_some() {
-            let items: Vec<_> = found.ledger.iter().map(|(id, parts)| item(Some(*id), parts)).collect();
-            (items, found.next.map(|last| (Some(last), None)))
+            let items: Vec<_> = balances.ledger.iter().map(|(id, parts)| item(Some(*id), parts)).collect();
+            (items, balances.next.map(|last| (Some(last), None)))
         } else {
-            let mut rest = found.accounts.clone();
+            let mut rest = balances.accounts.clone();
             rest.retain(|one| one.account_name() == name && Some(&one.account) > after_account.as_ref());
             let next = (rest.len() > limit).then(|| (None, Some(rest[limit - 1].account.clone())));
             (rest.chunks(1).take(limit).map(|parts| item(None, parts)).collect(), next)

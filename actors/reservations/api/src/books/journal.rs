@@ -191,18 +191,18 @@ impl Api {
             }
         };
         let days = Nights { from: from.unwrap_or(to.plus_days(1 - RECENT_DAYS)), to };
-        let found = self.0.call(&call, ListClosedDays { hotel, days }).await?;
+        let closed = self.0.call(&call, ListClosedDays { hotel, days }).await?;
         let day = |seal: &DaySeal| ClosedDay {
             date: api_types::date(seal.date),
             entry_count: seal.entries,
             hash: HEXLOWER.encode(&seal.hash),
         };
         Ok(Json(Books {
-            currency: found.books.currency.to_string(),
-            first_day: api_types::date(found.books.first_day),
-            open_day: api_types::date(found.books.open_day),
-            test: found.books.is_test,
-            closed_days: found.items.iter().map(day).collect(),
+            currency: closed.books.currency.to_string(),
+            first_day: api_types::date(closed.books.first_day),
+            open_day: api_types::date(closed.books.open_day),
+            test: closed.books.is_test,
+            closed_days: closed.items.iter().map(day).collect(),
         }))
     }
 

@@ -336,8 +336,8 @@ impl Api {
         to: Parameter<edge::Date>,
     ) -> Result<Json<CompanyCommission>, ApiError> {
         let period = crate::nights(from.0, to.0);
-        let found = self.0.call(&caller.call(), GetCommission { hotel, company, period }).await?;
-        Ok(Json(CompanyCommission::new(period, &found)))
+        let commission = self.0.call(&caller.call(), GetCommission { hotel, company, period }).await?;
+        Ok(Json(CompanyCommission::new(period, &commission)))
     }
 
     /// Get the open items of all companies

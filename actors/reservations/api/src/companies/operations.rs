@@ -87,9 +87,9 @@ impl Api {
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Schema<CompanyBody>>>, ApiError> {
-        let mut found = self.0.call(&caller.call(), ListCompanies { hotel }).await?;
-        found.retain(|company| updated_since.0.is_none_or(|since| company.updated_at >= since.into()));
-        Ok(Json(paging.page(&self.0.cursors, limit.0, found, |company| company.id)?.map(body)))
+        let mut companies = self.0.call(&caller.call(), ListCompanies { hotel }).await?;
+        companies.retain(|company| updated_since.0.is_none_or(|since| company.updated_at >= since.into()));
+        Ok(Json(paging.page(&self.0.cursors, limit.0, companies, |company| company.id)?.map(body)))
     }
 
     /// Get a company
@@ -120,9 +120,9 @@ impl Api {
         change: Unchecked<Update<CompanyBody>, true>,
     ) -> Result<WithETag<Schema<CompanyBody>>, ApiError> {
         let call = caller.call();
-        let found = self.0.call(&call, GetCompany { hotel, company }).await?;
-        let details = api_types::patched_part(found.details, &change)?;
-        let request = UpdateCompany { hotel, company, details, expect: expect.or(Some(found.version)) };
+        let stored = self.0.call(&call, GetCompany { hotel, company }).await?;
+        let details = api_types::patched_part(stored.details, &change)?;
+        let request = UpdateCompany { hotel, company, details, expect: expect.or(Some(stored.version)) };
         self.0.call(&call, request).await.map(with_etag)
     }
 

@@ -333,8 +333,8 @@ impl CompanyStatement {
 }
 
 impl CompanyCommission {
-    pub fn new(period: Nights, found: &Commission) -> Self {
-        let balance = |amount| Balance::new(amount, found.currency);
+    pub fn new(period: Nights, commission: &Commission) -> Self {
+        let balance = |amount| Balance::new(amount, commission.currency);
         let reservation = |one: &BookingCommission| ReservationCommission {
             reservation_id: Id(one.reservation),
             room_night_count: one.room_nights,
@@ -345,10 +345,10 @@ impl CompanyCommission {
         Self {
             from: date(period.from),
             to: date(period.to),
-            room_night_count: found.bookings.iter().map(|one| one.room_nights).sum(),
-            room_revenue: balance(found.sum(|one| one.room_revenue)),
-            commission: balance(found.sum(|one| one.amount)),
-            reservations: found.bookings.iter().map(reservation).collect(),
+            room_night_count: commission.bookings.iter().map(|one| one.room_nights).sum(),
+            room_revenue: balance(commission.sum(|one| one.room_revenue)),
+            commission: balance(commission.sum(|one| one.amount)),
+            reservations: commission.bookings.iter().map(reservation).collect(),
         }
     }
 }

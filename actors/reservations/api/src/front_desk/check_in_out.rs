@@ -264,13 +264,13 @@ impl Rooms<'_> {
 
     async fn check_in(self) -> Result<WithETag<ReservationResponse>, ApiError> {
         let Self { shared, call, reservation, stay, expect } = self;
-        let found = shared.call(&call, GetReservation { reservation }).await?;
-        let rooms = shared.call(&call, GetRooms::of_stays(found.hotel, &found.stays)).await?;
+        let before = shared.call(&call, GetReservation { reservation }).await?;
+        let rooms = shared.call(&call, GetRooms::of_stays(before.hotel, &before.stays)).await?;
         let warnings = match stay {
             Some(number) => {
-                found.stay(number).and_then(|stay| stay.room_warning(&rooms)).into_iter().collect()
+                before.stay(number).and_then(|stay| stay.room_warning(&rooms)).into_iter().collect()
             }
-            None => found.room_warnings(&rooms),
+            None => before.room_warnings(&rooms),
         };
         let warnings = warnings.into_iter().map(|warning| match warning {
             RoomWarning::NoRoom => Warning::NoRoom,
@@ -279,7 +279,7 @@ impl Rooms<'_> {
         });
         // After the check-in, the guests occupy their own rooms.
         let warnings: Vec<_> = warnings.collect();
-        let warnings = api_types::first_value(&shared.client, &call, found.hotel.slot(), warnings).await?;
+        let warnings = api_types::first_value(&shared.client, &call, before.hotel.slot(), warnings).await?;
         let done = shared.call(&call, CheckIn { reservation, stay, expect }).await?;
         Ok(shared.with_warnings(&call, done, warnings).await)
     }

@@ -153,8 +153,8 @@ impl Api {
             let list = self.0.cursors.list_for(&caller, &("listGuests by change", hotel, since));
             let after = list.decode(cursor.0)?.unwrap_or((since, GuestId(0)));
             let request = ListChangedGuests { hotel, after, limit: limit.0.with_next() };
-            let found = self.0.call(&caller.call(), request).await?;
-            return Ok(Json(list.page(found, limit.0, |one| (one.at, one.id)).map(changed_item)));
+            let guests = self.0.call(&caller.call(), request).await?;
+            return Ok(Json(list.page(guests, limit.0, |one| (one.at, one.id)).map(changed_item)));
         }
         if in_register.0 == Some(true) {
             let list = self.0.cursors.list_for(&caller, &("listGuests in the register", hotel, &text));
@@ -213,9 +213,9 @@ impl Api {
         change: Unchecked<Update<GuestBody>, true>,
     ) -> Result<WithETag<Schema<GuestBody>>, ApiError> {
         let call = caller.call();
-        let found = self.0.call(&call, GetGuest { hotel, guest }).await?;
-        let details = api_types::patched_part(found.details, &change)?;
-        let request = UpdateGuest { hotel, guest, details, expect: expect.or(Some(found.version)) };
+        let stored = self.0.call(&call, GetGuest { hotel, guest }).await?;
+        let details = api_types::patched_part(stored.details, &change)?;
+        let request = UpdateGuest { hotel, guest, details, expect: expect.or(Some(stored.version)) };
         self.0.call(&call, request).await.map(with_etag)
     }
 

@@ -67,7 +67,7 @@ pub(super) fn entries(reservation: Reservation, notes: Vec<Note>) -> Vec<History
     });
     let messages = reservation.correspondence.messages.into_iter().enumerate().map(|(index, message)| {
         let entry = HistoryEntry::new(message.at, "message", Some(message.by.clone()));
-        HistoryEntry { sent_message: Some(ReservationMessage::of(index, message)), ..entry }
+        HistoryEntry { sent_message: Some(ReservationMessage::new(index, message)), ..entry }
     });
     // The copy of a line that has moved, and the parts of one that was split, have the author of the first posting.
     let is_copy = |line: &FolioLine| line.reverses.is_none() && line.moved_from.or(line.split_from).is_some();

@@ -61,7 +61,7 @@ pub(super) struct ReservationMessage {
 }
 
 impl ReservationMessage {
-    pub(super) fn of(index: usize, message: GuestMessage) -> Self {
+    pub(super) fn new(index: usize, message: GuestMessage) -> Self {
         Self {
             id: (index + 1).to_string(),
             email: message.to,
@@ -98,7 +98,7 @@ impl Api {
         let mut messages = self.0.call(&caller.call(), request).await?.correspondence.messages;
         // The reply to a repeated request has no messages after an erasure.
         let message = messages.pop().ok_or_else(|| crate::problem(contract::Refusal::GuestErased))?;
-        let value = ReservationMessage::of(messages.len(), message);
+        let value = ReservationMessage::new(messages.len(), message);
         let location = format!("/v1/reservations/{reservation}/messages/{}", value.id);
         Ok(CreatedUnversioned { location, value })
     }
@@ -123,7 +123,7 @@ impl Api {
         self.0.call(&call, ListNotes { reservation }).await?;
         let messages = self.0.call(&call, GetReservation { reservation }).await?.correspondence.messages;
         let (index, message) = numbered(messages, &message_id)?;
-        Ok(Json(ReservationMessage::of(index, message)))
+        Ok(Json(ReservationMessage::new(index, message)))
     }
 
     /// Send a guest the keys

@@ -38,7 +38,7 @@ struct ReservationNote {
 }
 
 impl ReservationNote {
-    fn of(reservation: ReservationId, (index, note): (usize, Note)) -> Self {
+    fn new(reservation: ReservationId, (index, note): (usize, Note)) -> Self {
         let Note { at, by, text, .. } = note;
         Self { id: (index + 1).to_string(), reservation_id: Id(reservation), at: at.into(), by, text }
     }
@@ -85,7 +85,7 @@ impl Api {
             self.0.call(&caller.call(), AddNote { reservation, text: new.0.text, expect }).await? as usize;
         let notes = self.0.call(&caller.call(), ListNotes { reservation }).await?;
         let value =
-            ReservationNote::of(reservation, notes.into_iter().enumerate().nth(index).ok_or_else(removed)?);
+            ReservationNote::new(reservation, notes.into_iter().enumerate().nth(index).ok_or_else(removed)?);
         Ok(CreatedUnversioned {
             location: format!("/v1/reservations/{reservation}/notes/{}", value.id),
             value,
@@ -110,7 +110,7 @@ impl Api {
     ) -> Result<Json<Page<ReservationNote>>, ApiError> {
         let notes = self.0.call(&caller.call(), ListNotes { reservation }).await?;
         let notes =
-            notes.into_iter().enumerate().map(|note| ReservationNote::of(reservation, note)).collect();
+            notes.into_iter().enumerate().map(|note| ReservationNote::new(reservation, note)).collect();
         paging.page(&self.0.cursors, limit.0, notes, |note: &ReservationNote| note.id.clone()).map(Json)
     }
 
@@ -131,7 +131,7 @@ impl Api {
         note_id: Path<String>,
     ) -> Result<Json<ReservationNote>, ApiError> {
         let notes = self.0.call(&caller.call(), ListNotes { reservation }).await?;
-        Ok(Json(ReservationNote::of(reservation, numbered(notes, &note_id)?)))
+        Ok(Json(ReservationNote::new(reservation, numbered(notes, &note_id)?)))
     }
 
     /// List the notes about a guest

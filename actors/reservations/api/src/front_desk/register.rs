@@ -68,8 +68,8 @@ impl Api {
     ) -> Result<WithETag<Schema<Registration>>, ApiError> {
         let stay = api_types::stay_in_path(reservation, stay)?;
         let call = caller.call();
-        let found = self.0.call(&call, GetReservation { reservation }).await?;
-        self.stored(&call, &found, stay).await
+        let reservation = self.0.call(&call, GetReservation { reservation }).await?;
+        self.stored(&call, &reservation, stay).await
     }
 
     /// Fill in the registration form of a stay
@@ -118,8 +118,8 @@ impl Api {
         let list = self.0.cursors.list_for(&caller, &("listRegister", hotel, arrivals));
         let after = list.decode(cursor.0)?;
         let request = ListRegister { hotel, arrivals, after, limit: limit.0.with_next() };
-        let found = self.0.call(&call, request).await?;
-        Ok(Json(list.page(found, limit.0, RegisterEntry::position).map(Entry::from)))
+        let entries = self.0.call(&call, request).await?;
+        Ok(Json(list.page(entries, limit.0, RegisterEntry::position).map(Entry::from)))
     }
 
     /// Get the guest register as CSV

@@ -213,9 +213,9 @@ impl Api {
     ) -> Result<Json<Page<HistoryEntry>>, ApiError> {
         let call = caller.call();
         let notes = self.0.call(&call, ListNotes { reservation }).await?;
-        let found = self.0.call(&call, GetReservation { reservation }).await?;
-        let hotel = found.hotel;
-        let mut entries = entries(found, notes);
+        let reservation = self.0.call(&call, GetReservation { reservation }).await?;
+        let hotel = reservation.hotel;
+        let mut entries = entries(reservation, notes);
         let subjects: Vec<&str> = entries.iter().filter_map(|entry| entry.by.as_deref()).collect();
         let authors = self.0.authors(&call, hotel, subjects).await;
         for entry in &mut entries {
@@ -237,8 +237,8 @@ impl Api {
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<CalendarChange>>, ApiError> {
         let request = ListCalendarChanges { hotel, limit: contracts::reservations::CALENDAR_CHANGES_KEPT };
-        let found = self.0.call(&caller.call(), request).await?;
-        let page = paging.page(&self.0.cursors, limit.0, found, |change| change.number)?;
+        let changes = self.0.call(&caller.call(), request).await?;
+        let page = paging.page(&self.0.cursors, limit.0, changes, |change| change.number)?;
         Ok(Json(page.map(CalendarChange::from)))
     }
 

@@ -121,8 +121,8 @@ impl Api {
             room_number: room_number.0,
         };
         let stays = match self.0.call(&caller.call(), request).await? {
-            FoundStays::ForTill(found) => found.into_iter().map(HotelStay::from).collect(),
-            FoundStays::ForDesk(found) => found.into_iter().map(HotelStay::from).collect(),
+            FoundStays::ForTill(stays) => stays.into_iter().map(HotelStay::from).collect(),
+            FoundStays::ForDesk(stays) => stays.into_iter().map(HotelStay::from).collect(),
         };
         self.page(stays, (limit.0, paging))
     }
@@ -205,9 +205,9 @@ impl Api {
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<ReservationResponse>>, ApiError> {
         let call = caller.call();
-        let found = self.0.call(&call, ListPaymentRequests { hotel }).await?;
-        let found = found.items.into_iter().map(|(_, found)| found).collect();
-        let page = paging.page(&self.0.cursors, limit.0, found, |found: &Reservation| found.id)?;
+        let listed = self.0.call(&call, ListPaymentRequests { hotel }).await?.items;
+        let reservations = listed.into_iter().map(|(_, reservation)| reservation).collect();
+        let page = paging.page(&self.0.cursors, limit.0, reservations, |one: &Reservation| one.id)?;
         Ok(Json(Page::new(self.0.responses(&call, page.items).await, page.next_cursor)))
     }
 }
@@ -222,8 +222,8 @@ impl Api {
         paging: (OptionalLimit, Paging),
     ) -> Result<Json<Page<HotelStay>>, ApiError> {
         let request = GetDayList { hotel, date: api_types::contract_date(date), list };
-        let found = self.0.call(&caller.call(), request).await?;
-        self.page(found.into_iter().map(HotelStay::from).collect(), paging)
+        let stays = self.0.call(&caller.call(), request).await?;
+        self.page(stays.into_iter().map(HotelStay::from).collect(), paging)
     }
 
     fn page(

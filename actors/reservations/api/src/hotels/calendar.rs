@@ -95,13 +95,13 @@ impl Api {
         let nights = crate::nights(from.0, to.0);
         // It is read first, so that it is never newer than the nights.
         let version = self.0.call(&caller.call(), GetCalendarVersion { hotel }).await?;
-        let found = self.0.call(&caller.call(), GetCalendar { hotel, room_type, nights }).await?;
+        let calendar = self.0.call(&caller.call(), GetCalendar { hotel, room_type, nights }).await?;
         let blocked = self.0.call(&caller.call(), GetBlockedRooms { hotel, nights }).await?;
         let room_types = self.0.hotel(&caller.call(), hotel).await?.room_types;
         let known = room_types.iter().find(|known| known.id == room_type);
         let known = known.ok_or_else(|| crate::problem(reservations::Refusal::NoSuchRoomType))?;
         let nights: Vec<_> =
-            found.into_iter().map(|night| CalendarNight::new(night, known, &blocked)).collect();
+            calendar.into_iter().map(|night| CalendarNight::new(night, known, &blocked)).collect();
         Ok(WithETag { etag: etag(version, nights.iter()), value: Page::single(nights) })
     }
 
@@ -149,10 +149,10 @@ impl Api {
         let nights = crate::nights(from.0, to.0);
         let blocked = self.0.call(&call, GetBlockedRooms { hotel: hotel.id, nights }).await?;
         for room_type in &hotel.room_types {
-            let found =
+            let calendar =
                 self.0.call(&call, GetCalendar { hotel: hotel.id, room_type: room_type.id, nights }).await?;
             let nights =
-                found.into_iter().map(|night| CalendarNight::new(night, room_type, &blocked)).collect();
+                calendar.into_iter().map(|night| CalendarNight::new(night, room_type, &blocked)).collect();
             items.push(RoomTypeCalendar { room_type_id: Id(room_type.id), nights });
         }
         let etag = etag(version, items.iter().flat_map(|item| &item.nights));

@@ -169,11 +169,13 @@ pub(super) struct Entries<'a> {
     is_dry_run: bool,
 }
 
-impl<'a> Entries<'a> {
-    pub(super) fn of(shared: &'a Shared, caller: &'a SignedIn, hotel: HotelId) -> Self {
-        Self { shared, caller, hotel, room_type: None, expect: None, is_dry_run: false }
+impl Shared {
+    pub(super) fn entries<'a>(&'a self, caller: &'a SignedIn, hotel: HotelId) -> Entries<'a> {
+        Entries { shared: self, caller, hotel, room_type: None, expect: None, is_dry_run: false }
     }
+}
 
+impl Entries<'_> {
     pub(super) fn of_room_type(self, room_type: RoomTypeId) -> Self {
         Self { room_type: Some(room_type), ..self }
     }
@@ -255,7 +257,7 @@ impl<'a> Entries<'a> {
             (Err(_), Some(renamed)) => {
                 Ok(WithETag::new(stored.version.into(), body(self.namesake(&stored, &renamed)?)))
             }
-            (found, _) => found,
+            (stored, _) => stored,
         }
     }
 
@@ -275,9 +277,9 @@ impl<'a> Entries<'a> {
     ) -> Result<ManagedHotel, ApiError> {
         let call = self.caller.call();
         let mut entry = String::new();
-        let mut edited = |found: &ManagedHotel| {
+        let mut edited = |stored: &ManagedHotel| {
             self.require(scope::HOTEL_WRITE)?;
-            let mut input = HotelInput::of(&found.hotel);
+            let mut input = HotelInput::of(&stored.hotel);
             let room_type = self.room_type_in(&input)?;
             let mut faults = Faults::default();
             let at = edit(T::list(&mut input, room_type), &mut faults)?;
@@ -291,13 +293,13 @@ impl<'a> Entries<'a> {
         };
         let client = &self.shared.client;
         let changed = if self.is_dry_run {
-            let found = self.shared.call(&call, GetManagedHotel { hotel: self.hotel }).await?;
-            if self.expect.is_some_and(|version| version != found.version) {
+            let stored = self.shared.call(&call, GetManagedHotel { hotel: self.hotel }).await?;
+            if self.expect.is_some_and(|version| version != stored.version) {
                 return Err(problem(Refusal::Changed).into());
             }
-            let edit = edited(&found)?;
-            let preview = hotels::preview(client, &call, &found.hotel, &edit).await;
-            preview.map(|(hotel, _)| ManagedHotel { hotel, ..found })
+            let edit = edited(&stored)?;
+            let preview = hotels::preview(client, &call, &stored.hotel, &edit).await;
+            preview.map(|(hotel, _)| ManagedHotel { hotel, ..stored })
         } else {
             hotels::change(client, &call, (self.hotel, self.expect), edited).await?
         };
@@ -305,9 +307,9 @@ impl<'a> Entries<'a> {
     }
 
     async fn read<T: Entry>(&self) -> Result<ManagedHotel, ApiError> {
-        let found = self.shared.call(&self.caller.call(), GetManagedHotel { hotel: self.hotel }).await?;
+        let stored = self.shared.call(&self.caller.call(), GetManagedHotel { hotel: self.hotel }).await?;
         self.require(T::READ_SCOPE)?;
-        Ok(found)
+        Ok(stored)
     }
 
     /// Only after the hotel was read, which verifies the token. All staff can read it, but not all with its promotion codes: without

@@ -13,7 +13,7 @@ use protocol::Slot;
 use use_cases::hotels::{self, Imported};
 
 use super::operations::rejection;
-use super::warnings::{self, HotelWarning};
+use super::warnings::{HotelWarning, location_warnings};
 use crate::Shared;
 
 /// The most items of a request.
@@ -174,7 +174,7 @@ async fn write(
     let hotel = read.as_ref().ok().map(|read| &read.input.hotel);
     let (reference, hotel_id) = hotel.map(|hotel| (hotel.reference.clone(), Id(hotel.id))).unzip();
     let call = &call.part(&line.to_string());
-    let warnings = hotel.and_then(warnings::of);
+    let warnings = hotel.and_then(location_warnings);
     let imported =
         async { hotels::import(&shared.client, call, &*read?).await.map_err(|why| rejection(why, "")) };
     let (status, problem) = match imported.await {

@@ -17,12 +17,12 @@ use poem_openapi::{Object, OpenApi};
 use protocol::Timestamp;
 use use_cases::hotels::{self, Edit, Rejected};
 
-use super::entries::{Entries, Entry};
+use super::entries::Entry;
 use super::import::{ImportResults, import};
 use super::import_items::ImportItems;
 use super::summary::HotelSummaryResponse;
 use super::tax_change::{TaxChange, TaxChangePreview};
-use super::warnings::{self, HotelWarning};
+use super::warnings::{HotelWarning, location_warnings};
 use crate::{Shared, Tag};
 
 /// A hotel.
@@ -44,7 +44,7 @@ impl From<ManagedHotel> for HotelResponse {
         Self {
             hotel: HotelInput::shown(&hotel).into(),
             updated_at: updated_at.into(),
-            warnings: warnings::of(&hotel),
+            warnings: location_warnings(&hotel),
             tax_change: None,
         }
     }
@@ -118,9 +118,9 @@ impl Api {
         let missing = group::Missing::default();
         let pages = self.0.list_for_staff(&caller.call(), request).await?;
         // Each hotel is in one shard, so there are no duplicates.
-        let mut found: Vec<_> = missing.note(pages).into_iter().flatten().collect();
-        found.sort_by_key(|hotel| hotel.id);
-        let page = list.page(found, limit.0, |hotel| hotel.id).map(HotelSummaryResponse::from);
+        let mut summaries: Vec<_> = missing.note(pages).into_iter().flatten().collect();
+        summaries.sort_by_key(|hotel| hotel.id);
+        let page = list.page(summaries, limit.0, |hotel| hotel.id).map(HotelSummaryResponse::from);
         Ok(Json(Page { unreachable: missing.groups(), ..page }))
     }
 
@@ -169,26 +169,26 @@ impl Api {
         change: Unchecked<Update<HotelInput>, true>,
     ) -> Result<WithETag<HotelResponse>, ApiError> {
         let call = caller.call();
-        let edit = |found: &ManagedHotel| {
-            let mut edit = Edit::from(HotelInput::of(&found.hotel));
+        let edit = |stored: &ManagedHotel| {
+            let mut edit = Edit::from(HotelInput::of(&stored.hotel));
             input::patch(&mut edit.input, &change.0, &mut edit.faults);
-            edit.input.hotel.follow_country(Some(&found.hotel), &change.0);
+            edit.input.hotel.follow_country(Some(&stored.hotel), &change.0);
             edit
         };
         if dry_run.0 {
-            let found = self.0.call(&call, GetManagedHotel { hotel }).await?;
-            if expect.is_some_and(|version| version != found.version) {
+            let stored = self.0.call(&call, GetManagedHotel { hotel }).await?;
+            if expect.is_some_and(|version| version != stored.version) {
                 return Err(crate::problem(Refusal::Changed).into());
             }
-            let preview = hotels::preview(&self.0.client, &call, &found.hotel, &edit(&found)).await;
+            let preview = hotels::preview(&self.0.client, &call, &stored.hotel, &edit(&stored)).await;
             let (hotel, preview) = preview.map_err(|why| rejection(why, ""))?;
             let tax_change = Some(TaxChangePreview::new(preview, hotel.currency));
-            let mut response = with_etag(ManagedHotel { hotel, ..found });
+            let mut response = with_etag(ManagedHotel { hotel, ..stored });
             response.value.tax_change = tax_change;
             return Ok(response);
         }
         let changed =
-            hotels::change(&self.0.client, &call, (hotel, expect), |found| Ok::<_, ApiError>(edit(found)));
+            hotels::change(&self.0.client, &call, (hotel, expect), |stored| Ok::<_, ApiError>(edit(stored)));
         changed.await?.map(with_etag).map_err(|why| rejection(why, ""))
     }
 
@@ -215,7 +215,7 @@ impl Api {
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Schema<RoomTypeInput>>>, ApiError> {
-        Entries::of(&self.0, &caller, hotel).list::<RoomTypeInput>(limit.0, paging).await
+        self.0.entries(&caller, hotel).list::<RoomTypeInput>(limit.0, paging).await
     }
 
     /// Add a room type
@@ -229,15 +229,15 @@ impl Api {
         #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         new: Unchecked<Creation<RoomTypeInput>>,
     ) -> Result<Created<Schema<RoomTypeInput>>, ApiError> {
-        let found = self.0.call(&caller.call(), GetManagedHotel { hotel }).await?;
+        let before = self.0.call(&caller.call(), GetManagedHotel { hotel }).await?;
         let mut faults = Faults::default();
         let new = faults.at("room_types/0", |faults| RoomTypeInput::read(&new.0, faults));
         let call = caller.call();
-        let added = hotels::add_room_type(&self.0.client, &call, &found, (new, faults), expect).await;
+        let added = hotels::add_room_type(&self.0.client, &call, &before, (new, faults), expect).await;
         let (stored, id) = added.map_err(|why| rejection(why, "/room_types/0"))?;
         let id = id.map(|id| id.to_string()).unwrap_or_default();
         let WithETag { etag, value } =
-            Entries::of(&self.0, &caller, hotel).entry_of::<RoomTypeInput>(&stored, &id)?;
+            self.0.entries(&caller, hotel).entry_of::<RoomTypeInput>(&stored, &id)?;
         Ok(Created { location: format!("/v1/hotels/{}/room-types/{id}", stored.hotel.id), etag, value })
     }
 
@@ -251,7 +251,7 @@ impl Api {
         #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         #[oai(name = "room_type_id")] id::Path(room_type): id::Path<RoomTypeId>,
     ) -> Result<WithETag<Schema<RoomTypeInput>>, ApiError> {
-        Entries::of(&self.0, &caller, hotel).get::<RoomTypeInput>(&room_type.to_string()).await
+        self.0.entries(&caller, hotel).get::<RoomTypeInput>(&room_type.to_string()).await
     }
 
     /// Change a room type
@@ -282,7 +282,7 @@ impl Api {
                 input.plan.id = id.filter(|id| stored.contains(id)).unwrap_or(input.plan.id);
             }
         };
-        let entries = Entries::of(&self.0, &caller, hotel).if_match(expect);
+        let entries = self.0.entries(&caller, hotel).if_match(expect);
         entries.update::<RoomTypeInput>(&room_type.to_string(), patch).await
     }
 }

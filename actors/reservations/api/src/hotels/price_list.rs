@@ -9,7 +9,7 @@ use edge::{
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query as Parameter};
 
-use super::entries::{Entries, Entry};
+use super::entries::Entry;
 use crate::{Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
@@ -32,10 +32,7 @@ impl Api {
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Schema<RatePlanInput>>>, ApiError> {
-        Entries::of(&self.0, &caller, hotel)
-            .of_room_type(room_type)
-            .list::<RatePlanInput>(limit.0, paging)
-            .await
+        self.0.entries(&caller, hotel).of_room_type(room_type).list::<RatePlanInput>(limit.0, paging).await
     }
 
     /// Add a rate plan
@@ -54,7 +51,7 @@ impl Api {
         #[oai(name = "room_type_id")] id::Path(room_type): id::Path<RoomTypeId>,
         new: Body<RatePlanInput>,
     ) -> Result<Created<Schema<RatePlanInput>>, ApiError> {
-        let entries = Entries::of(&self.0, &caller, hotel).of_room_type(room_type).if_match(expect);
+        let entries = self.0.entries(&caller, hotel).of_room_type(room_type).if_match(expect);
         entries.create::<RatePlanInput>(new.0).await
     }
 
@@ -74,7 +71,7 @@ impl Api {
         /// The rate plan
         rate_plan_id: Path<String>,
     ) -> Result<WithETag<Schema<RatePlanInput>>, ApiError> {
-        Entries::of(&self.0, &caller, hotel).of_room_type(room_type).get::<RatePlanInput>(&rate_plan_id).await
+        self.0.entries(&caller, hotel).of_room_type(room_type).get::<RatePlanInput>(&rate_plan_id).await
     }
 
     /// Change a rate plan
@@ -100,7 +97,7 @@ impl Api {
         change: Unchecked<Update<RatePlanInput>, true>,
     ) -> Result<WithETag<Schema<RatePlanInput>>, ApiError> {
         let entries =
-            Entries::of(&self.0, &caller, hotel).of_room_type(room_type).if_match(expect).dry_run(dry_run.0);
+            self.0.entries(&caller, hotel).of_room_type(room_type).if_match(expect).dry_run(dry_run.0);
         entries.update::<RatePlanInput>(&rate_plan_id, |entry, faults| entry.patch(&change.0, faults)).await
     }
 
@@ -121,7 +118,7 @@ impl Api {
         /// The rate plan
         rate_plan_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let entries = Entries::of(&self.0, &caller, hotel).of_room_type(room_type).if_match(expect);
+        let entries = self.0.entries(&caller, hotel).of_room_type(room_type).if_match(expect);
         entries.remove::<RatePlanInput>(&rate_plan_id).await
     }
 
@@ -136,7 +133,7 @@ impl Api {
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Schema<Extra>>>, ApiError> {
-        Entries::of(&self.0, &caller, hotel).list::<Extra>(limit.0, paging).await
+        self.0.entries(&caller, hotel).list::<Extra>(limit.0, paging).await
     }
 
     /// Add an extra
@@ -150,8 +147,7 @@ impl Api {
         #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         new: Body<Extra>,
     ) -> Result<Created<Schema<Extra>>, ApiError> {
-        let entries = Entries::of(&self.0, &caller, hotel).if_match(expect);
-        entries.create::<Extra>(new.0).await
+        self.0.entries(&caller, hotel).if_match(expect).create::<Extra>(new.0).await
     }
 
     /// Get an extra
@@ -165,7 +161,7 @@ impl Api {
         /// The extra
         extra_id: Path<String>,
     ) -> Result<WithETag<Schema<Extra>>, ApiError> {
-        Entries::of(&self.0, &caller, hotel).get::<Extra>(&extra_id).await
+        self.0.entries(&caller, hotel).get::<Extra>(&extra_id).await
     }
 
     /// Change an extra
@@ -184,7 +180,7 @@ impl Api {
         dry_run: Parameter<bool>,
         change: Unchecked<Update<Extra>, true>,
     ) -> Result<WithETag<Schema<Extra>>, ApiError> {
-        let entries = Entries::of(&self.0, &caller, hotel).if_match(expect).dry_run(dry_run.0);
+        let entries = self.0.entries(&caller, hotel).if_match(expect).dry_run(dry_run.0);
         entries.update::<Extra>(&extra_id, |entry, faults| entry.patch(&change.0, faults)).await
     }
 
@@ -200,8 +196,7 @@ impl Api {
         /// The extra
         extra_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let entries = Entries::of(&self.0, &caller, hotel).if_match(expect);
-        entries.remove::<Extra>(&extra_id).await
+        self.0.entries(&caller, hotel).if_match(expect).remove::<Extra>(&extra_id).await
     }
 
     /// List the promotion codes
@@ -215,7 +210,7 @@ impl Api {
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Schema<PromotionRule>>>, ApiError> {
-        Entries::of(&self.0, &caller, hotel).list::<Promotion>(limit.0, paging).await
+        self.0.entries(&caller, hotel).list::<Promotion>(limit.0, paging).await
     }
 
     /// Add a promotion code
@@ -229,8 +224,7 @@ impl Api {
         #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         new: Body<PromotionRule>,
     ) -> Result<Created<Schema<PromotionRule>>, ApiError> {
-        let entries = Entries::of(&self.0, &caller, hotel).if_match(expect);
-        entries.create::<Promotion>(new.0.into()).await
+        self.0.entries(&caller, hotel).if_match(expect).create::<Promotion>(new.0.into()).await
     }
 
     /// Get a promotion code
@@ -248,7 +242,7 @@ impl Api {
         /// The promotion code
         promo_code: Path<String>,
     ) -> Result<WithETag<Schema<PromotionRule>>, ApiError> {
-        Entries::of(&self.0, &caller, hotel).get::<Promotion>(&promo_code).await
+        self.0.entries(&caller, hotel).get::<Promotion>(&promo_code).await
     }
 
     /// Change a promotion code
@@ -268,7 +262,7 @@ impl Api {
         promo_code: Path<String>,
         change: Unchecked<Update<PromotionRule>, true>,
     ) -> Result<WithETag<Schema<PromotionRule>>, ApiError> {
-        let entries = Entries::of(&self.0, &caller, hotel).if_match(expect);
+        let entries = self.0.entries(&caller, hotel).if_match(expect);
         entries.update::<Promotion>(&promo_code, |entry, faults| entry.patch(&change.0, faults)).await
     }
 
@@ -288,7 +282,6 @@ impl Api {
         /// The promotion code
         promo_code: Path<String>,
     ) -> Result<NoContent, ApiError> {
-        let entries = Entries::of(&self.0, &caller, hotel).if_match(expect);
-        entries.remove::<Promotion>(&promo_code).await
+        self.0.entries(&caller, hotel).if_match(expect).remove::<Promotion>(&promo_code).await
     }
 }

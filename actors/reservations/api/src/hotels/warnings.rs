@@ -14,7 +14,7 @@ pub struct HotelWarning {
 }
 
 /// `None` if there is no warning.
-pub(crate) fn of(hotel: &Hotel) -> Option<Vec<HotelWarning>> {
+pub(crate) fn location_warnings(hotel: &Hotel) -> Option<Vec<HotelWarning>> {
     let doubts = Cities::new().doubts(&Whereabouts {
         city: &hotel.city,
         country: &hotel.country,

@@ -27,30 +27,30 @@ impl Api {
         #[oai(validator(min_length = 1, max_length = 64))]
         payer: Parameter<Option<String>>,
     ) -> Result<Pdf, ApiError> {
-        let found = self.0.call(&caller.call(), GetReservation { reservation }).await?;
-        if !found.was_confirmed() {
-            return Err(problem(Refusal::WrongStatus { status: found.status() }).into());
+        let booking = self.0.call(&caller.call(), GetReservation { reservation }).await?;
+        if !booking.was_confirmed() {
+            return Err(problem(Refusal::WrongStatus { status: booking.status() }).into());
         }
         // The service has just verified the token.
-        let is_staff = crate::is_staff(caller.unverified_principal().as_ref(), found.hotel);
+        let is_staff = crate::is_staff(caller.unverified_principal().as_ref(), booking.hotel);
         let wanted = payer.0.unwrap_or_else(|| Payer::Booker.to_string());
         let name = |one: &Payer| match one.stay() {
             Some(stay) => domain::StayId::new(reservation, stay).to_string(),
             None => one.to_string(),
         };
-        let named = found.folio.balances().into_keys().find(|one| name(one) == wanted);
+        let named = booking.folio.balances().into_keys().find(|one| name(one) == wanted);
         let Some(payer) = named.filter(|one| is_staff || *one == Payer::Booker) else {
             return Err(ApiError::not_found("The folio has no such payer."));
         };
         let company = match payer.company() {
             Some(company) => Some(
-                self.0.call(&caller.call(), GetCompany { hotel: found.hotel, company }).await?.details.name,
+                self.0.call(&caller.call(), GetCompany { hotel: booking.hotel, company }).await?.details.name,
             ),
             None => None,
         };
         let call = self.0.service_call().await?;
-        let hotel = self.0.hotel(&call, found.hotel).await?;
-        let bill = Bill { reservation: &found, hotel: &hotel, payer, company };
+        let hotel = self.0.hotel(&call, booking.hotel).await?;
+        let bill = Bill { reservation: &booking, hotel: &hotel, payer, company };
         let bytes = bill.pdf(&self.0.client, &call, &self.0.links).await.map_err(crate::rendering_error)?;
         Ok(Pdf { name: bill.file_name(), bytes })
     }

@@ -128,9 +128,9 @@ impl Api {
             ExplainRefund { reservation, payment: payment_id, beyond_credit, reason: why.reason, expect };
         let call = caller.call();
         let refused = |refusal| problem_at("/beyond_credit", refusal);
-        let found =
+        let changed =
             self.0.client.call(&call, request).await.map_err(|failure| edge::api_error(failure, refused))?;
-        Ok(self.0.with_etag(&call, found).await)
+        Ok(self.0.with_etag(&call, changed).await)
     }
 
     /// Correct an amount of a portal or a former system

@@ -37,8 +37,8 @@ impl Api {
         let list = self.0.cursors.list_for(&caller, &("listFolioLines", hotel, filter));
         let after = list.decode(cursor.0)?;
         let request = ListFolioLines { hotel, filter, after, limit: limit.0.count() };
-        let found = self.0.call(&caller.call(), request).await?;
-        Ok(Json(list.page_until(found.items, found.next).map(FolioLine::from)))
+        let page = self.0.call(&caller.call(), request).await?;
+        Ok(Json(list.page_until(page.items, page.next).map(FolioLine::from)))
     }
 }
 

@@ -322,9 +322,9 @@ impl Api {
         let (before, before_updated_at) = list.decode::<(u64, Timestamp)>(cursor.0)?.unzip();
         let size = limit.0.with_next();
         let request = ListInvoices { hotel, before, only_open, limit: size, filter, before_updated_at };
-        let found = self.0.call(&caller.call(), request).await?;
+        let invoices = self.0.call(&caller.call(), request).await?;
         let position = |status: &InvoiceStatus| (status.invoice.content.sequence, status.updated_at);
-        Ok(Json(list.page(found, limit.0, position).map(Invoice::from)))
+        Ok(Json(list.page(invoices, limit.0, position).map(Invoice::from)))
     }
 
     /// Get an invoice or a credit note

@@ -86,17 +86,17 @@ impl Api {
         #[oai(name = "reservation_id")] id::Path(reservation): id::Path<ReservationId>,
     ) -> Result<Json<UninvoicedCharges>, ApiError> {
         let call = caller.call().masked();
-        let found = self.0.call(&call, GetReservation { reservation }).await?;
+        let booking = self.0.call(&call, GetReservation { reservation }).await?;
         // The service has just verified the token.
-        let is_staff = crate::is_staff(caller.unverified_principal().as_ref(), found.hotel);
+        let is_staff = crate::is_staff(caller.unverified_principal().as_ref(), booking.hotel);
         if !is_staff {
             return Err(crate::problem(reservations::Refusal::NotYourHotel).into());
         }
-        let hotel = self.0.hotel(&call, found.hotel).await?;
+        let hotel = self.0.hotel(&call, booking.hotel).await?;
         let shown = |(payer, total): (reservations::Payer, i64)| {
-            let gap = found
+            let gap = booking
                 .gap_of_hotel(&hotel)
-                .or_else(|| InvoiceGap::without_buyer(&hotel, total, found.currency));
+                .or_else(|| InvoiceGap::without_buyer(&hotel, total, booking.currency));
             let (missing_detail, simplified_total_max) = match gap {
                 Some(InvoiceGap::TaxNumber) => (Some(InvoiceDetail::HotelVatId), None),
                 Some(InvoiceGap::Address { limit }) => {
@@ -107,13 +107,14 @@ impl Api {
             };
             UninvoicedPayer {
                 payer: Payer::shown(reservation, payer),
-                total: Balance::new(total, found.currency),
-                withheld: found.withheld_invoice(payer).is_some(),
+                total: Balance::new(total, booking.currency),
+                withheld: booking.withheld_invoice(payer).is_some(),
                 missing_detail,
                 simplified_total_max,
             }
         };
-        let of_guests = found.uninvoiced_totals().into_iter().filter(|(payer, _)| payer.company().is_none());
+        let of_guests =
+            booking.uninvoiced_totals().into_iter().filter(|(payer, _)| payer.company().is_none());
         Ok(Json(UninvoicedCharges { payers: of_guests.map(shown).collect() }))
     }
 }

@@ -176,9 +176,9 @@ impl Api {
         /// The line
         line_number: Path<u32>,
     ) -> Result<Json<FolioLine>, ApiError> {
-        let found = self.0.call(&caller.call(), GetFolioLine { reservation, line: line_number.0 }).await?;
-        let reason = found.line.reason.clone();
-        Ok(Json(FolioLine { reason, ..found.into() }))
+        let listed = self.0.call(&caller.call(), GetFolioLine { reservation, line: line_number.0 }).await?;
+        let reason = listed.line.reason.clone();
+        Ok(Json(FolioLine { reason, ..listed.into() }))
     }
 
     /// Reverse a line of a folio

@@ -119,10 +119,10 @@ impl Api {
         };
         let Shared { client, attempts, offers: seal, .. } = &self.0;
         let address = ClientAddress::of(http);
-        let found = visitor::promo_codes::offers(client, &caller.call(), attempts, address, request).await?;
-        let found = found.map_err(api_types::failed)?;
+        let listed = visitor::promo_codes::offers(client, &caller.call(), attempts, address, request).await?;
+        let listed = listed.map_err(api_types::failed)?;
         // The order depends on the prices, so all offers are priced. Only those on the page are sealed.
-        let page = paging.page(&self.0.cursors, limit.0, found.offers, |offer| {
+        let page = paging.page(&self.0.cursors, limit.0, listed.offers, |offer| {
             (offer.quote.room_type, offer.quote.rate_plan, offer.quote.combined.is_empty())
         })?;
         Ok(Json(page.map(|offer| OfferItem::seal(&offer, seal, change_of))))
@@ -146,19 +146,23 @@ impl Shared {
     /// The current offers for the stay of a quote that is not available any more; empty if they cannot be read.
     pub(crate) async fn alternatives(&self, call: &Call, quote: &Quote) -> Vec<OfferItem> {
         let request = GetOffers::like(quote);
-        let found = match self.client.call(call, request.clone()).await {
+        let current = match self.client.call(call, request.clone()).await {
             // The hotel has withdrawn the code or an extra since.
             Err(Failure::Refused(Refusal::Invalid(_))) => {
                 self.client.call(call, GetOffers { promo_code: None, extras: None, ..request }).await
             }
-            found => found,
+            current => current,
         };
-        let mut found = found.map(|found| found.offers).unwrap_or_default();
+        let mut current = current.map(|current| current.offers).unwrap_or_default();
         // One of the chosen rooms is gone: other rooms may suit the party.
-        if found.is_empty() && !quote.combined.is_empty() {
+        if current.is_empty() && !quote.combined.is_empty() {
             let request = GetOffers { chosen_rooms: Vec::new(), ..GetOffers::like(quote) };
-            found = self.client.call(call, request).await.map(|found| found.offers).unwrap_or_default();
+            current = self.client.call(call, request).await.map(|current| current.offers).unwrap_or_default();
         }
-        found.iter().take(ALTERNATIVES_MAX).map(|offer| OfferItem::seal(offer, &self.offers, None)).collect()
+        current
+            .iter()
+            .take(ALTERNATIVES_MAX)
+            .map(|offer| OfferItem::seal(offer, &self.offers, None))
+            .collect()
     }
 }

@@ -223,7 +223,7 @@ impl Shared {
         offer: &str,
     ) -> Result<Quote, ApiError> {
         let quote = match self.offers.unpack(&use_cases::offers::CHANGE, offer) {
-            Some(found) => (found.change_of == reservation).then_some(found.new_stay),
+            Some(change) => (change.change_of == reservation).then_some(change.new_stay),
             None => self.offers.unpack(&use_cases::offers::NEW, offer),
         };
         quote.ok_or_else(|| {

@@ -63,16 +63,16 @@ impl Api {
         let ReservationConfirm { email_code: code, by_transfer } = proof.0;
         let call = caller.call();
         let client = &self.0.client;
-        let found = match confirm(client, &call, &call, reservation, code, by_transfer, expect).await {
+        let booking = match confirm(client, &call, &call, reservation, code, by_transfer, expect).await {
             Err(Failure::Refused(refusal)) if refusal.invites_enquiry() => {
                 let hotel = self.0.call(&call, GetReservation { reservation }).await?.hotel;
                 return Err(with_enquiry_url(crate::problem(refusal).into(), hotel));
             }
-            found => found.map_err(api_types::failed)?,
+            booking => booking.map_err(api_types::failed)?,
         };
-        match obstacle(&found, code.is_some()) {
+        match obstacle(&booking, code.is_some()) {
             Some(problem) => Err(problem.into()),
-            None => Ok(self.0.with_etag(&caller.call(), found).await),
+            None => Ok(self.0.with_etag(&caller.call(), booking).await),
         }
     }
 }

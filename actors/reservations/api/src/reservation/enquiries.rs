@@ -96,8 +96,8 @@ impl Api {
         let list = self.0.cursors.list_for(&caller, &("listEnquiries", hotel));
         let after: Option<EnquiryId> = list.decode(cursor.0)?;
         let request = ListEnquiries { hotel, after, limit: limit.0.with_next() };
-        let found = self.0.call(&caller.call(), request).await?;
-        Ok(Json(list.page(found, limit.0, |enquiry| enquiry.id).map(Enquiry::from)))
+        let enquiries = self.0.call(&caller.call(), request).await?;
+        Ok(Json(list.page(enquiries, limit.0, |enquiry| enquiry.id).map(Enquiry::from)))
     }
 
     /// Get an enquiry

@@ -129,8 +129,8 @@ impl Api {
         listing.after = list.decode::<Position>(cursor.0)?;
         let pages = self.0.client.call_available_shards(&caller.call(), listing).await;
         let pages = pages.map_err(api_types::failed)?;
-        let (found, next) = merge_pages(pages.replies, limit.0.get());
-        let page = list.page_until(self.0.responses(&caller.call(), found).await, next);
+        let (reservations, next) = merge_pages(pages.replies, limit.0.get());
+        let page = list.page_until(self.0.responses(&caller.call(), reservations).await, next);
         Ok(Json(Page { unreachable: pages.missing, ..page }))
     }
 
@@ -146,8 +146,8 @@ impl Api {
         #[oai(validator(max_length = 64))]
         key: Parameter<Option<String>>,
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
-        let found = self.find(&caller, reservation, key.0).await?;
-        Ok(self.0.with_etag(&caller.call(), found).await)
+        let reservation = self.find(&caller, reservation, key.0).await?;
+        Ok(self.0.with_etag(&caller.call(), reservation).await)
     }
 
     /// Get the folio of a reservation
@@ -164,9 +164,9 @@ impl Api {
         key: Parameter<Option<String>>,
     ) -> Result<WithETag<Folio>, ApiError> {
         let reader = caller.unverified_principal().filter(|_| key.0.is_none());
-        let found = self.find(&caller, reservation, key.0).await?;
-        let is_staff = crate::is_staff(reader.as_ref(), found.hotel);
-        Ok(WithETag::new(found.version.into(), Folio::new(&found, is_staff)))
+        let reservation = self.find(&caller, reservation, key.0).await?;
+        let is_staff = crate::is_staff(reader.as_ref(), reservation.hotel);
+        Ok(WithETag::new(reservation.version.into(), Folio::new(&reservation, is_staff)))
     }
 
     /// Change guest details or special requests
@@ -182,15 +182,15 @@ impl Api {
     ) -> Result<WithETag<ReservationResponse>, ApiError> {
         let call = caller.call();
         // Nested objects are merged with the booker as read here, so no other change may happen in between.
-        let found = if body.0["guest"].is_object() || body.0["invoice_address"].is_object() {
+        let stored = if body.0["guest"].is_object() || body.0["invoice_address"].is_object() {
             Some(self.0.call(&call, GetReservation { reservation: id }).await?)
         } else {
             None
         };
-        let expect = expected.or(found.as_ref().map(|found| found.version));
-        let invoice_address = found.as_ref().and_then(|found| found.booker.details.invoice.clone());
-        let stored = ReservationUpdate { invoice_address, ..<ReservationUpdate as input::Input>::blank() };
-        let change = api_types::patched(stored, &body)?;
+        let expect = expected.or(stored.as_ref().map(|stored| stored.version));
+        let invoice_address = stored.as_ref().and_then(|stored| stored.booker.details.invoice.clone());
+        let change = ReservationUpdate { invoice_address, ..<ReservationUpdate as input::Input>::blank() };
+        let change = api_types::patched(change, &body)?;
         let requests = body.sent("requests", change.requests);
         let mut details = DetailsChange {
             arrival: body.sent("arrival_time", change.arrival_time),
@@ -204,8 +204,8 @@ impl Api {
                 guest_names.push((number, stay.values.guest_name));
             }
         }
-        let guest = body.sent("guest", change.guest).zip(found);
-        let guest = guest.map(|(guest, found)| change_guest(&guest, found.booker.guest, &mut details));
+        let guest = body.sent("guest", change.guest).zip(stored);
+        let guest = guest.map(|(guest, stored)| change_guest(&guest, stored.booker.guest, &mut details));
         let request = UpdateReservation { reservation: id, expect, guest, requests, details, guest_names };
         self.0.change(&call, request).await
     }
@@ -247,24 +247,26 @@ impl Api {
         key: Parameter<Option<String>>,
     ) -> Result<edge::Pdf, ApiError> {
         let by_link = key.0.is_some();
-        let found = self.find(&caller, reservation, key.0).await?;
+        let reservation = self.find(&caller, reservation, key.0).await?;
         let link = if by_link {
-            self.0.links.secret_link(found.link())
+            self.0.links.secret_link(reservation.link())
         } else {
-            let link = documents::link_for(&self.0.client, &caller.call(), &self.0.links, found.id).await;
+            let link =
+                documents::link_for(&self.0.client, &caller.call(), &self.0.links, reservation.id).await;
             link.map_err(|unavailable| ApiError::unavailable(unavailable.retry_after_secs))?
         };
         let call = self.0.service_call().await?;
-        let hotel = self.0.hotel(&call, found.hotel).await?;
+        let hotel = self.0.hotel(&call, reservation.hotel).await?;
         let rendered =
-            documents::confirmation_pdf(&self.0.client, &call, &self.0.links, &found, &hotel, &link).await;
+            documents::confirmation_pdf(&self.0.client, &call, &self.0.links, &reservation, &hotel, &link)
+                .await;
         let bytes = rendered.map_err(|failure| {
             edge::api_error(failure, |_| {
                 edge::Problem::new(&edge::problem_types::INTERNAL)
                     .detail("The template of the confirmation does not fit its data.")
             })
         })?;
-        Ok(edge::Pdf { name: format!("{}.pdf", found.id), bytes })
+        Ok(edge::Pdf { name: format!("{}.pdf", reservation.id), bytes })
     }
 
     /// Get the stay as a calendar file
@@ -283,11 +285,11 @@ impl Api {
         #[oai(validator(max_length = 64))]
         key: Parameter<Option<String>>,
     ) -> Result<edge::Calendar, ApiError> {
-        let found = self.find(&caller, reservation, key.0).await?;
+        let reservation = self.find(&caller, reservation, key.0).await?;
         let call = self.0.service_call().await?;
-        let hotel = self.0.hotel(&call, found.hotel).await?;
-        let text = ics::calendar_file(&self.0.links, &found, &hotel);
-        Ok(edge::Calendar { name: format!("{}.ics", found.id), bytes: text.into_bytes() })
+        let hotel = self.0.hotel(&call, reservation.hotel).await?;
+        let text = ics::calendar_file(&self.0.links, &reservation, &hotel);
+        Ok(edge::Calendar { name: format!("{}.ics", reservation.id), bytes: text.into_bytes() })
     }
 
     /// Mail the guest a new link

@@ -66,21 +66,21 @@ impl Api {
         let stay = quote.as_ref().map_or(named, |quote| quote.changed_room);
         let price = per.price(amount);
         let call = caller.call();
-        let found = self.0.call(&call, GetReservation { reservation }).await?;
+        let stored = self.0.call(&call, GetReservation { reservation }).await?;
         let is_retry = !dry_run.0 && api_types::claim_key(&self.0.client, &call, reservation.slot()).await?;
         let preview = match self.0.client.call(&call, PreviewPrice { reservation, stay, quote, price }).await
         {
             // The first attempt has set this price.
             Err(Failure::Refused(Refusal::NothingChanges)) if is_retry => {
-                return Ok(self.0.with_etag(&call, found).await);
+                return Ok(self.0.with_etag(&call, stored).await);
             }
             preview => preview.map_err(api_types::failed)?,
         };
         if dry_run.0 {
-            if expect.is_some_and(|version| version != found.version) {
+            if expect.is_some_and(|version| version != stored.version) {
                 return Err(problem(Refusal::Changed).into());
             }
-            return Ok(self.0.with_change(&call, found, preview).await);
+            return Ok(self.0.with_change(&call, stored, preview).await);
         }
 
         let command = ChangeStay { expect, ..ChangeStay::new(reservation, preview.quote) };

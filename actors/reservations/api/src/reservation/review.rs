@@ -40,8 +40,8 @@ impl Api {
     ) -> Result<Json<Review>, ApiError> {
         // Whoever may not see the reservation does not see its review.
         self.0.call(&caller.call(), GetReservation { reservation }).await?;
-        let found = self.0.review_of(reservation).await?;
-        let review = found.ok_or_else(|| ApiError::not_found("The stay has no review."))?;
+        let review = self.0.review_of(reservation).await?;
+        let review = review.ok_or_else(|| ApiError::not_found("The stay has no review."))?;
         Ok(Json(Review::from(review)))
     }
 }
@@ -52,8 +52,8 @@ impl Shared {
         &self,
         reservation: ReservationId,
     ) -> Result<Option<contracts::search::Review>, ApiError> {
-        let found = self.client.call(&self.service_call().await?, GetReviewOfStay { reservation }).await;
+        let review = self.client.call(&self.service_call().await?, GetReviewOfStay { reservation }).await;
         let missing = |refusal| api_types::refused(&edge::problem_types::NOT_FOUND, &refusal);
-        found.map_err(|failure| edge::api_error(failure, missing))
+        review.map_err(|failure| edge::api_error(failure, missing))
     }
 }

@@ -139,7 +139,7 @@ pub struct UnpaidDeposit {
 }
 
 impl UnpaidDeposit {
-    fn of(reservation: &Reservation) -> Option<Self> {
+    fn new(reservation: &Reservation) -> Option<Self> {
         let due_on = reservation.deposit_due_on()?;
         let account = reservation.transfer_account();
         Some(Self {
@@ -187,7 +187,7 @@ impl ReservationPayment {
             later: later(&reservation.scheduled_charges(now), reservation.currency),
             awaits: reservation.awaited().map(HoldStep::from),
             url: None,
-            deposit: UnpaidDeposit::of(reservation),
+            deposit: UnpaidDeposit::new(reservation),
             card: reservation.dues.card.as_ref().map(|card| card.label.clone()),
             open_request: reservation.payment_request().map(|request| PaymentRequest {
                 amount: request.amount,

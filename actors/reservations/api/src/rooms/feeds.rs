@@ -89,8 +89,8 @@ impl Api {
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<Closure>>, ApiError> {
         let nights = crate::nights(from.0, to.0);
-        let found = self.0.call(&caller.call(), ListClosures { hotel, nights, rooms: None }).await?;
-        let page = paging.page(&self.0.cursors, limit.0, found, |one| (one.feed, one.nights.from))?;
+        let closures = self.0.call(&caller.call(), ListClosures { hotel, nights, rooms: None }).await?;
+        let page = paging.page(&self.0.cursors, limit.0, closures, |one| (one.feed, one.nights.from))?;
         Ok(Json(page.map(Closure::from)))
     }
 

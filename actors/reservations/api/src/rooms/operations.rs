@@ -255,7 +255,7 @@ impl Api {
         room: RoomId,
     ) -> Result<WithETag<Room>, ApiError> {
         let mut selection = self.0.call(&caller.call(), GetRooms::new(hotel, [room])).await?;
-        let found = selection.rooms.pop().ok_or_else(|| problem(Refusal::NoSuchRoom))?;
-        Ok(WithETag::new(found.room.version.into(), found.into()))
+        let status = selection.rooms.pop().ok_or_else(|| problem(Refusal::NoSuchRoom))?;
+        Ok(WithETag::new(status.room.version.into(), status.into()))
     }
 }

@@ -267,7 +267,9 @@ impl Api {
         let client = &self.0.client;
         let GetChannelReservation { hotel, channel, id } = named.clone();
         let booking = delivered.0.into_contract(channel.clone(), id.clone());
-        if expect.is_some() && self.find(&call, named.clone()).await?.map(|found| found.version) != expect {
+        if expect.is_some()
+            && self.find(&call, named.clone()).await?.map(|reservation| reservation.version) != expect
+        {
             return Err(problem(Refusal::Changed).into());
         }
         let delivery =
@@ -283,15 +285,15 @@ impl Api {
         if message.status == MessageStatus::Dismissed && outcome.owner.is_none() {
             return Err(problem(Refusal::NoSuchHotel).into());
         }
-        let found = if message.status.is_open() { None } else { self.find(&call, named).await? };
-        let Some(found) = found else { return Ok(Delivered::waiting(message)) };
+        let reservation = if message.status.is_open() { None } else { self.find(&call, named).await? };
+        let Some(reservation) = reservation else { return Ok(Delivered::waiting(message)) };
         let warnings = [
             (outcome.is_overbooked && is_new, Warning::Overbooked),
             (outcome.is_too_late, Warning::NotApplied),
             (outcome.is_old || !is_new, Warning::OldRevision),
         ];
         let warnings = warnings.into_iter().filter_map(|(applies, warning)| applies.then_some(warning));
-        Ok(self.applied(&call, found, warnings.collect()).await)
+        Ok(self.applied(&call, reservation, warnings.collect()).await)
     }
 
     /// Get a portal's reservation
@@ -316,8 +318,8 @@ impl Api {
     ) -> Result<Delivered, ApiError> {
         let named = named(hotel, channel.0, external_id.0)?;
         let call = caller.call();
-        if let Some(found) = self.find(&call, named.clone()).await? {
-            return Ok(self.applied(&call, found, Vec::new()).await);
+        if let Some(reservation) = self.find(&call, named.clone()).await? {
+            return Ok(self.applied(&call, reservation, Vec::new()).await);
         }
         let GetChannelReservation { hotel, channel, id } = named;
         let message = self.0.client.call(&call, AwaitBooking { hotel, channel, id, waits: false }).await;
@@ -333,8 +335,8 @@ impl Api {
         }
     }
 
-    async fn applied(&self, call: &Call, found: Reservation, warnings: Vec<Warning>) -> Delivered {
-        Delivered(self.0.with_warnings(call, found, warnings).await.into_response())
+    async fn applied(&self, call: &Call, reservation: Reservation, warnings: Vec<Warning>) -> Delivered {
+        Delivered(self.0.with_warnings(call, reservation, warnings).await.into_response())
     }
 }
 

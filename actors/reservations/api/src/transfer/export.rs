@@ -139,21 +139,24 @@ impl Api {
             after: list.decode(cursor.0)?,
             limit: limit.0.count(),
         };
-        let (found, next) = merge_pages(vec![self.0.call(&call, request).await?], limit.0.get());
+        let (reservations, next) = merge_pages(vec![self.0.call(&call, request).await?], limit.0.get());
         let rooms = self.0.call(&call, ListRooms { hotel: hotel.id }).await?;
         let mut items = Vec::new();
         let mut companies = Vec::new();
-        if found.iter().any(|found| found.billing.company.is_some()) {
+        if reservations.iter().any(|reservation| reservation.billing.company.is_some()) {
             companies = self.0.call(&call, ListCompanies { hotel: hotel.id }).await?;
         }
-        for found in &found {
-            let review =
-                if found.correspondence.review.is_some() { self.0.review_of(found.id).await? } else { None };
+        for reservation in &reservations {
+            let review = if reservation.correspondence.review.is_some() {
+                self.0.review_of(reservation.id).await?
+            } else {
+                None
+            };
             let mut register = Vec::new();
-            if found.stays.iter().any(|stay| stay.registered_people > 0) {
-                register = self.0.call(&call, GetRegistrations { reservation: found.id }).await?;
+            if reservation.stays.iter().any(|stay| stay.registered_people > 0) {
+                register = self.0.call(&call, GetRegistrations { reservation: reservation.id }).await?;
             }
-            items.push(ReservationRecord::of(found, &hotel, &rooms, &companies, review, &register));
+            items.push(ReservationRecord::new(reservation, &hotel, &rooms, &companies, review, &register));
         }
         Ok(Json(list.page_until(items, next)))
     }

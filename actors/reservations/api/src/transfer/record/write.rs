@@ -16,41 +16,41 @@ use super::{
 };
 
 impl ReservationRecord {
-    pub(crate) fn of(
-        found: &Reservation,
+    pub(crate) fn new(
+        reservation: &Reservation,
         hotel: &Hotel,
         rooms: &[RoomStatus],
         companies: &[Company],
         review: Option<Review>,
         register: &[RegisterEntry],
     ) -> Self {
-        let guest = &found.booker.guest;
-        let details = &found.booker.details;
-        let source = &found.origin.source;
-        let booking_number = || BookingNumber::from(found.id).to_string();
+        let guest = &reservation.booker.guest;
+        let details = &reservation.booker.details;
+        let source = &reservation.origin.source;
+        let booking_number = || BookingNumber::from(reservation.id).to_string();
         let reference = source.external_id().map_or_else(booking_number, |(_, id)| id.to_owned());
         let channel = match *source {
             Source::Channel { revision, commission, .. } => Some((revision, commission)),
             _ => None,
         };
-        let standing = || found.folio.standing().map(|(_, line)| line);
+        let standing = || reservation.folio.standing().map(|(_, line)| line);
         let numbered = |(one, status): (&Stay, StayStatus)| {
             let entry = register.iter().find(|entry| entry.stay == one.number);
             let registration = entry.map(|entry| entry.registration.clone().into());
-            Some((one.number, RecordStay { registration, ..stay(found, one, status, hotel, rooms)? }))
+            Some((one.number, RecordStay { registration, ..stay(reservation, one, status, hotel, rooms)? }))
         };
-        let (numbers, stays): (Vec<_>, Vec<_>) = found.all_stays().filter_map(numbered).unzip();
-        let extras = found.extras.iter().flat_map(BookedExtra::each_stay);
-        let company = companies.iter().find(|company| Some(company.id) == found.billing.company);
+        let (numbers, stays): (Vec<_>, Vec<_>) = reservation.all_stays().filter_map(numbered).unzip();
+        let extras = reservation.extras.iter().flat_map(BookedExtra::each_stay);
+        let company = companies.iter().find(|company| Some(company.id) == reservation.billing.company);
         Self {
-            id: Some(found.id.to_string()),
+            id: Some(reservation.id.to_string()),
             reference,
             source: source.name().to_owned(),
             revision: channel.map(|(revision, _)| revision),
-            commission: channel.map(|(_, commission)| Money::new(commission, found.currency)),
-            portal: portal(found),
-            status: found.status().into(),
-            created_at: found.created_at().into(),
+            commission: channel.map(|(_, commission)| Money::new(commission, reservation.currency)),
+            portal: portal(reservation),
+            status: reservation.status().into(),
+            created_at: reservation.created_at().into(),
             guest: RecordGuest {
                 name: guest.name.clone(),
                 email: guest.email.clone(),
@@ -59,7 +59,7 @@ impl ReservationRecord {
                 country: details.country.clone(),
             },
             company_name: company.map(|company| company.details.name.clone()),
-            requests: found.booker.requests.clone(),
+            requests: reservation.booker.requests.clone(),
             arrival_time: details.arrival.map(|time| time.to_string()),
             stays,
             charges: standing().filter_map(charge).collect(),
@@ -67,21 +67,25 @@ impl ReservationRecord {
             review: review
                 .filter(|review| !matches!(review.status, ReviewStatus::Rejected { .. }))
                 .map(Into::into),
-            payments: standing().filter_map(|line| payment(found, line)).collect(),
+            payments: standing().filter_map(|line| payment(reservation, line)).collect(),
             invoices: Some(
-                found.open_invoices().into_iter().map(|(one, open)| invoice(found, one, open)).collect(),
+                reservation
+                    .open_invoices()
+                    .into_iter()
+                    .map(|(one, open)| invoice(reservation, one, open))
+                    .collect(),
             ),
-            notes: found.correspondence.notes.iter().map(note).collect(),
+            notes: reservation.correspondence.notes.iter().map(note).collect(),
         }
     }
 }
 
-fn portal(found: &Reservation) -> Option<RecordPortal> {
-    let company = found.portal();
-    let open = found.open_booking_items().into_iter().find(|item| Some(item.company) == company);
+fn portal(reservation: &Reservation) -> Option<RecordPortal> {
+    let company = reservation.portal();
+    let open = reservation.open_booking_items().into_iter().find(|item| Some(item.company) == company);
     let (collected, commission) = open.map_or((0, 0), |item| (item.collected.max(0), item.commission.max(0)));
-    let has_virtual_card = found.due_from_virtual_card() > 0;
-    let money = |amount| Money::new(amount, found.currency);
+    let has_virtual_card = reservation.due_from_virtual_card() > 0;
+    let money = |amount| Money::new(amount, reservation.currency);
     (company.is_some() || has_virtual_card).then(|| RecordPortal {
         collected: money(collected),
         commission: money(commission),
@@ -90,29 +94,30 @@ fn portal(found: &Reservation) -> Option<RecordPortal> {
 }
 
 /// The price of a stay's nights: those that it keeps if it takes place, and otherwise those that were booked.
-fn total(found: &Reservation, stay: &Stay, status: StayStatus) -> i64 {
+fn total(reservation: &Reservation, stay: &Stay, status: StayStatus) -> i64 {
     if !matches!(status, StayStatus::Cancelled | StayStatus::NoShow) {
-        return found.folio.nights_of(&[stay.number]).sum(FolioItem::is_in_room_price);
+        return reservation.folio.nights_of(&[stay.number]).sum(FolioItem::is_in_room_price);
     }
     let price = |stay: &Stay| -> i64 { stay.nights.iter().map(|night| night.price).sum() };
-    let Some(part) = found.stay(stay.number).and_then(|own| found.part(own.part_number)) else {
+    let Some(part) = reservation.stay(stay.number).and_then(|own| reservation.part(own.part_number)) else {
         return price(stay);
     };
-    let weights: Vec<i64> = found.stays_of(part).map(price).collect();
-    let shares = allocate(found.quote_of(part).total, &weights, found.currency.rounding_increment());
-    let own = found.stays_of(part).zip(shares).find(|(other, _)| other.number == stay.number);
+    let weights: Vec<i64> = reservation.stays_of(part).map(price).collect();
+    let shares =
+        allocate(reservation.quote_of(part).total, &weights, reservation.currency.rounding_increment());
+    let own = reservation.stays_of(part).zip(shares).find(|(other, _)| other.number == stay.number);
     own.map_or(0, |(_, share)| share)
 }
 
 /// `None` if its room type was removed.
 fn stay(
-    found: &Reservation,
+    reservation: &Reservation,
     stay: &Stay,
     status: StayStatus,
     hotel: &Hotel,
     rooms: &[RoomStatus],
 ) -> Option<RecordStay> {
-    let end = if found.terms.is_day_use { stay.check_in() } else { stay.leaves_on() };
+    let end = if reservation.terms.is_day_use { stay.check_in() } else { stay.leaves_on() };
     let night_prices: Vec<i64> =
         stay.nights.iter().filter(|night| night.date < end).map(|night| night.price).collect();
     let last = stay.nights[night_prices.len().saturating_sub(1)];
@@ -138,7 +143,7 @@ fn stay(
         adults: stay.adults,
         children: stay.children.clone(),
         guest_name: stay.guest_name.clone(),
-        total: Money::new(total(found, stay, status), found.currency),
+        total: Money::new(total(reservation, stay, status), reservation.currency),
         night_amounts: night_prices,
         registration: None,
     })
@@ -186,12 +191,12 @@ fn charge(line: &FolioLine) -> Option<RecordCharge> {
     Some(RecordCharge { date, kind, description, quantity, amount: line.amount, taxes, reference, reason })
 }
 
-fn payment(found: &Reservation, line: &FolioLine) -> Option<RecordPayment> {
+fn payment(reservation: &Reservation, line: &FolioLine) -> Option<RecordPayment> {
     let kind = match line.item {
         FolioItem::Payment { payment: id }
         | FolioItem::Refund { payment: id, .. }
         | FolioItem::Chargeback { payment: id } => {
-            let payment = found.billing.payments.iter().find(|payment| payment.id == id);
+            let payment = reservation.billing.payments.iter().find(|payment| payment.id == id);
             payment.and_then(|payment| payment.method).map_or(PaymentKind::Online, PaymentKind::AtHotel)
         }
         FolioItem::PaidElsewhere | FolioItem::PaidAtChannel | FolioItem::Collected => PaymentKind::Elsewhere,
@@ -205,16 +210,18 @@ fn payment(found: &Reservation, line: &FolioLine) -> Option<RecordPayment> {
     })
 }
 
-fn invoice(found: &Reservation, invoiced: &Invoiced, open: i64) -> RecordInvoice {
+fn invoice(reservation: &Reservation, invoiced: &Invoiced, open: i64) -> RecordInvoice {
     let is_on_it = |number: u32| invoiced.lines.contains(&number);
     let nights = |is_tax: bool| {
-        let lines =
-            found.folio.standing().filter(|(number, line)| is_on_it(*number) && line.item.is_of_night());
+        let lines = reservation
+            .folio
+            .standing()
+            .filter(|(number, line)| is_on_it(*number) && line.item.is_of_night());
         let lines = lines.filter(|(_, line)| matches!(line.item, FolioItem::Tax { .. }) == is_tax);
         let dates: std::collections::BTreeSet<_> = lines.map(|(_, line)| line.date).collect();
         dates.into_iter().map(api_types::date).collect()
     };
-    let charges = (0..).zip(found.folio.standing().filter(|(_, line)| charge(line).is_some()));
+    let charges = (0..).zip(reservation.folio.standing().filter(|(_, line)| charge(line).is_some()));
     RecordInvoice {
         number: invoiced.invoice.number.clone(),
         issued_on: api_types::date(invoiced.invoice.issued_on),
@@ -224,7 +231,7 @@ fn invoice(found: &Reservation, invoiced: &Invoiced, open: i64) -> RecordInvoice
             .filter(|(_, (number, _))| is_on_it(*number))
             .map(|(index, _)| index)
             .collect(),
-        open: Money::new(open, found.currency),
+        open: Money::new(open, reservation.currency),
         on_account: invoiced.is_on_account,
     }
 }
