@@ -7,9 +7,9 @@ use serde_json::{Map, Value};
 /// The documentation of a member wherever it occurs, in addition to its Rust type: one entry for `hotel_id` gives its
 /// pattern and an example to all schemas and parameters of that name.
 ///
-/// The value has four objects. `info` describes the API. `enums.closed` names the enums that can never get another value; all
+/// The value has five objects. `info` describes the API. `enums.closed` names the enums that can never get another value; all
 /// others are open in responses. `members` has schemas by name, or by `Schema.name` where a name has another meaning;
-/// `like` names another entry that applies, too.
+/// `like` names another entry that applies, too. `related` lists, for a schema, the others to which its entries apply after their own.
 /// `examples` has what the examples of a schema or of an operation contain beside the required members; a member `true` is
 /// included with its own example.
 ///
@@ -40,7 +40,10 @@ impl DataDictionary {
             return;
         }
         let members = &self.0["members"];
-        for key in [format!("{owner}.{name}"), name.to_owned()] {
+        let mut related = self.0["related"].as_object().into_iter().flatten();
+        let relative =
+            related.find(|(_, others)| lists(others, owner)).map(|(schema, _)| format!("{schema}.{name}"));
+        for key in [Some(format!("{owner}.{name}")), relative, Some(name.to_owned())].into_iter().flatten() {
             let entry = &members[key];
             let like = entry["like"].as_str().map(|other| &members[other]);
             for entry in [Some(entry), like].into_iter().flatten().filter_map(Value::as_object) {
@@ -53,13 +56,17 @@ impl DataDictionary {
 
     /// Whether an enum can never get another value.
     pub(super) fn is_closed(&self, name: &str) -> bool {
-        self.0["enums"]["closed"].as_array().is_some_and(|names| names.iter().any(|closed| closed == name))
+        lists(&self.0["enums"]["closed"], name)
     }
 
     /// The optional members in the example of a schema or an operation.
     pub(super) fn example(&self, name: &str) -> Option<&Map<String, Value>> {
         self.0["examples"][name].as_object()
     }
+}
+
+fn lists(names: &Value, name: &str) -> bool {
+    names.as_array().is_some_and(|names| names.iter().any(|listed| listed == name))
 }
 
 /// Adds the keywords of `entry` that fit the type of `schema`.
