@@ -91,7 +91,7 @@ struct RoomingListResult {
     /// The number of valid rows.
     created: u32,
     /// The new reservations, in the order of the rows.
-    reservation_ids: Vec<String>,
+    reservation_ids: Vec<Id<ReservationId>>,
     /// The rows that cannot be booked.
     errors: Vec<ReservationImportError>,
 }
@@ -307,7 +307,7 @@ impl Api {
         Ok(Json(RoomingListResult {
             imported: !reservations.is_empty(),
             created: (if reservations.is_empty() { bookings.len() } else { reservations.len() }) as u32,
-            reservation_ids: reservations.iter().map(ToString::to_string).collect(),
+            reservation_ids: reservations.into_iter().map(Id).collect(),
             errors: errors.into_iter().map(Into::into).collect(),
         }))
     }

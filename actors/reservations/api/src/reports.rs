@@ -50,7 +50,7 @@ struct NightAudit {
     channel_message_count: u32,
     /// The reservations of a surge, the oldest first: visitors have made unusually many in one day, with neither a payment nor a card.
     /// Decide about them with `reviewSurge`.
-    surge_reservation_ids: Vec<String>,
+    surge_reservation_ids: Vec<Id<ReservationId>>,
     /// The number of enquiries that wait for an answer.
     enquiry_count: u32,
     /// Present after a restore, a recovery or an outage of more than an hour, until it is closed or for 30 days.
@@ -88,7 +88,7 @@ struct LostPeriod {
     /// The number of the last invoice or credit note. If you have a later one, use `reportMissingData`.
     last_invoice_number: Option<String>,
     /// The reservations whose saved cards are charged when the period is closed.
-    held_charge_reservation_ids: Vec<String>,
+    held_charge_reservation_ids: Vec<Id<ReservationId>>,
 }
 
 /// A stay or a reservation that needs a decision.
@@ -130,7 +130,7 @@ impl From<reservations::NightAudit> for NightAudit {
             date: api_types::date(audit.today),
             tasks: audit.tasks.into_iter().map(task).collect(),
             channel_message_count: audit.waiting_messages,
-            surge_reservation_ids: audit.surge.iter().map(ToString::to_string).collect(),
+            surge_reservation_ids: audit.surge.into_iter().map(Id).collect(),
             enquiry_count: audit.enquiries,
             untaxed_from: audit.untaxed_from.map(api_types::date),
             partly_numbered_room_type_ids: audit.missing_doors.iter().map(|(id, _)| id.to_string()).collect(),
@@ -145,7 +145,7 @@ impl From<reservations::NightAudit> for NightAudit {
                 held_charge_reservation_ids: loss
                     .held_charges
                     .iter()
-                    .map(|charge| charge.reservation.to_string())
+                    .map(|charge| Id(charge.reservation))
                     .collect(),
                 portals_caught_up: loss.portals.as_ref().is_none_or(|portals| portals.is_done),
                 sales_paused: loss.portals.as_ref().is_some_and(|portals| portals.is_paused),

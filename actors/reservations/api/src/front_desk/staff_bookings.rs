@@ -1,7 +1,7 @@
 //! Operations of the front desk's pages: bookings that staff make, the history of a reservation, and the changes of a
 //! calendar.
 
-use api_types::{Scoped, id};
+use api_types::{Id, Scoped, id};
 use contracts::reservations::{
     BookForGuest, DeskPayment, DeskTerms, ExtraChoice, GetReservation, Guest, GuestDetails,
     ListCalendarChanges, ListNotes, PortalEntry, Reason, RecordedChange, Requests, Reservation,
@@ -9,7 +9,7 @@ use contracts::reservations::{
 };
 use contracts::users::LanguageTag;
 use domain::input::{Country, Name, Reference};
-use domain::{CompanyId, Date, EnquiryId, GuestId, HotelId, Money, ReservationId, RoomId};
+use domain::{CompanyId, Date, EnquiryId, GuestId, HotelId, Money, ReservationId, RoomId, RoomTypeId};
 use edge::{ApiError, Json, NoContent, OptionalLimit, Page, Paging, SignedIn};
 use input::Input;
 use poem_openapi::param::{Path, Query as Parameter};
@@ -118,7 +118,7 @@ struct CalendarChange {
     /// The user or client that made it.
     by: String,
     /// The room types.
-    room_type_ids: Vec<String>,
+    room_type_ids: Vec<Id<RoomTypeId>>,
     /// The first night.
     from: edge::Date,
     /// The last night, included.
@@ -133,7 +133,7 @@ impl From<RecordedChange> for CalendarChange {
             change_number: change.number,
             at: change.at.into(),
             by: change.by,
-            room_type_ids: change.room_types.iter().map(ToString::to_string).collect(),
+            room_type_ids: change.room_types.into_iter().map(Id).collect(),
             from: api_types::date(change.nights.from),
             to: api_types::date(change.nights.to),
             undone: change.undone,
