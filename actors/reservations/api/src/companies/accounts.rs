@@ -1,10 +1,10 @@
 //! Operations on the account of a company.
 
-use api_types::{Body, PaymentMethodCode, Scoped, contract_date, id, scope};
+use api_types::{Body, PaymentMethodCode, Scoped, id, scope};
 use contracts::reservations::{
     ALLOCATIONS_MAX, AccountEntry, AllocateCompanyPayment, CompanyInvoiceCreate, CompanyPaymentCreate,
     CompanyTransfer, CompanyWriteOffCreate, GetAccount, GetAccountEntry, GetCommission, GetReceivables,
-    GetStatement, INVOICED_BOOKINGS_MAX, InvoiceCompany, Nights, Payout, Reason, RecordCompanyPayment,
+    GetStatement, INVOICED_BOOKINGS_MAX, InvoiceCompany, Payout, Reason, RecordCompanyPayment,
     ReverseCompanyPayment, SettleBookings,
 };
 use domain::{CompanyId, HotelId, InvoiceId, ReservationId};

@@ -270,13 +270,19 @@ impl From<AccountEntry> for CompanyEntry {
 
 impl OpenAmounts {
     fn new(ages: Ages, currency: Currency) -> Self {
-        let open = |age: usize| Money::new(ages.open[age], currency);
+        let [
+            not_due,
+            overdue_up_to_30_days,
+            overdue_up_to_60_days,
+            overdue_up_to_90_days,
+            overdue_over_90_days,
+        ] = ages.open.map(|amount| Money::new(amount, currency));
         Self {
-            not_due: open(0),
-            overdue_up_to_30_days: open(1),
-            overdue_up_to_60_days: open(2),
-            overdue_up_to_90_days: open(3),
-            overdue_over_90_days: open(4),
+            not_due,
+            overdue_up_to_30_days,
+            overdue_up_to_60_days,
+            overdue_up_to_90_days,
+            overdue_over_90_days,
             credit: Money::new(ages.credit, currency),
             balance: Balance::new(ages.balance(), currency),
         }

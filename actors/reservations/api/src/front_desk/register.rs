@@ -2,11 +2,11 @@
 
 use api_types::{Body, Id, Schema, Scoped, id, scope};
 use contracts::reservations::{
-    BookingNumber, GetRegistrationForms, GetRegistrations, GetReservation, ListRegister, Nights, Register,
+    BookingNumber, GetRegistrationForms, GetRegistrations, GetReservation, ListRegister, Register,
     RegisterEntry, RegisteredPerson, Registration, Reservation,
 };
 use domain::{HotelId, ReservationId, StayId};
-use edge::{ApiError, Csv, Cursor, Expected, Json, Limit, Page, Problem, SignedIn, WithETag, problem_types};
+use edge::{ApiError, Csv, Cursor, Expected, Json, Limit, Page, SignedIn, WithETag};
 use group::{Call, Failure};
 use poem_openapi::param::Query as Parameter;
 use poem_openapi::{Object, OpenApi};

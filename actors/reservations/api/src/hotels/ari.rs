@@ -5,7 +5,7 @@ use std::fmt::{self, Write as _};
 use std::{io, iter};
 
 use api_types::{Id, Schema, Scoped, id};
-use contracts::reservations::{self, GetAri, InvalidField, Nights, Refusal};
+use contracts::reservations::{self, GetAri, InvalidField, Refusal};
 use domain::{Currency, DayRestrictions, HotelId, RatePlanId, RoomType, RoomTypeId};
 use edge::{ApiError, Json, SignedIn};
 use poem::{Body, IntoResponse, Response};

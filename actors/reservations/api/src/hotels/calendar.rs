@@ -2,7 +2,7 @@
 
 use api_types::{Body, Id, RatePlanRestriction, Scoped, id, scope};
 use contracts::reservations::{
-    self, GetBlockedRooms, GetCalendar, GetCalendarVersion, Nights, RoomNights, SetCalendar,
+    self, GetBlockedRooms, GetCalendar, GetCalendarVersion, RoomNights, SetCalendar,
 };
 use domain::{HotelId, RatePlanId, RoomTypeId};
 use edge::{ApiError, ETag, Expected, Page, SignedIn, WithETag};

@@ -3,7 +3,7 @@
 use api_types::{id, scope};
 use contracts::reservations::{GetCompany, GetReservation, Payer, Refusal};
 use domain::ReservationId;
-use edge::{ApiError, Pdf, Problem, SignedIn, problem_types};
+use edge::{ApiError, Pdf, SignedIn};
 use poem_openapi::OpenApi;
 use poem_openapi::param::Query as Parameter;
 use reservations::Bill;

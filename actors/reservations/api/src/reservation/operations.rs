@@ -122,10 +122,8 @@ impl Api {
             after: None,
             limit: limit.0.count(),
         };
-        let list = self
-            .0
-            .cursors
-            .list_for(&caller, &("listReservations", ListReservations { limit: 0, ..listing.clone() }));
+        let filters = ListReservations { limit: 0, ..listing.clone() };
+        let list = self.0.cursors.list_for(&caller, &("listReservations", filters));
         listing.after = list.decode::<Position>(cursor.0)?;
         let pages = self.0.client.call_available_shards(&caller.call(), listing).await;
         let pages = pages.map_err(api_types::failed)?;

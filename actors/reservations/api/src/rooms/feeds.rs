@@ -3,7 +3,7 @@
 use api_types::{Body, Id, Schema, Scoped, id};
 use contracts::reservations::{
     self, BookClosure, BusyPeriods, ClosureStay, DismissFeedTasks, GetFeedKey, ListBusyPeriods, ListClosures,
-    Nights, ReplaceFeedKey,
+    ReplaceFeedKey,
 };
 use domain::{FeedId, HotelId, RoomId};
 use edge::{ApiError, Caller, Created, Json, NoContent, OptionalLimit, Page, Paging, SignedIn};

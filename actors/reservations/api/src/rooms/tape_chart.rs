@@ -1,7 +1,7 @@
 //! Operations on the stays in numbered rooms.
 
 use api_types::{Body, Id, Scoped, id};
-use contracts::reservations::{AssignRoom, Bar, GetTapeChart, Nights};
+use contracts::reservations::{AssignRoom, Bar, GetTapeChart};
 use domain::{Date, HotelId, ReservationId, RoomId, RoomTypeId, StayId};
 use edge::{ApiError, Expected, Json, SignedIn, WithETag};
 use input::Input;
