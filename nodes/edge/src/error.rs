@@ -8,9 +8,8 @@ use poem_openapi::ApiResponse;
 use poem_openapi::registry::{MetaResponses, Registry};
 use poem_openapi::types::Type;
 
-use crate::payload::response_meta;
+use crate::meta::{response_meta, with_headers};
 use crate::problem::{Problem, ProblemJson, ProblemType, problem_types};
-use crate::response::with_headers;
 
 /// The error of an operation: a problem (RFC 9457). Its documentation is the same for all operations.
 #[derive(Debug, Clone)]

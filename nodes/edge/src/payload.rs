@@ -4,15 +4,14 @@ use std::marker::PhantomData;
 
 use poem::{FromRequest, IntoResponse, Request, RequestBody, Response};
 use poem_openapi::error::ContentTypeError;
-use poem_openapi::registry::{
-    MetaMediaType, MetaRequest, MetaResponse, MetaResponses, MetaSchemaRef, Registry,
-};
+use poem_openapi::registry::{MetaMediaType, MetaRequest, MetaResponses, MetaSchemaRef, Registry};
 use poem_openapi::types::{ParseFromJSON, ToJSON, Type};
 use poem_openapi::{ApiExtractor, ApiResponse, ExtractParamOptions};
 
 use crate::error::ApiError;
 use crate::idempotency::RequestKey;
 use crate::json::parse_json;
+use crate::meta::response_meta;
 use crate::problem::{FieldError, Problem, problem_types};
 use crate::validate::{self, Nulls};
 
@@ -40,26 +39,6 @@ impl<T> WrittenJson<T> {
     /// A body with this text.
     pub fn new(json: String) -> Self {
         Self { json, schema: PhantomData }
-    }
-}
-
-/// The documentation of a response with one media type.
-pub fn response_meta(
-    description: &'static str,
-    status: u16,
-    content_type: &'static str,
-    schema: MetaSchemaRef,
-) -> MetaResponses {
-    let content = vec![MetaMediaType { content_type, schema }];
-    let headers = Vec::new();
-    MetaResponses {
-        responses: vec![MetaResponse {
-            description,
-            status: Some(status),
-            status_range: None,
-            content,
-            headers,
-        }],
     }
 }
 

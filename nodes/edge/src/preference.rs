@@ -9,7 +9,7 @@ use poem_openapi::ApiResponse;
 use poem_openapi::registry::{MetaResponses, MetaSchema, MetaSchemaRef, Registry};
 use poem_openapi::types::{ParseFromParameter, ParseResult, Type};
 
-use crate::response::with_headers;
+use crate::meta::with_headers;
 
 const APPLIED: HeaderName = HeaderName::from_static("preference-applied");
 

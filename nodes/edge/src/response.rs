@@ -3,28 +3,16 @@
 use poem::http::{HeaderValue, StatusCode, header};
 use poem::{IntoResponse, Response};
 use poem_openapi::ApiResponse;
-use poem_openapi::registry::{MetaHeader, MetaResponse, MetaResponses, MetaSchema, MetaSchemaRef, Registry};
+use poem_openapi::registry::{MetaResponse, MetaResponses, MetaSchema, MetaSchemaRef, Registry};
 use poem_openapi::types::ToJSON;
 
 use crate::etag::ETag;
-use crate::payload::{JSON, json_bytes, response_meta};
+use crate::meta::{response_meta, with_headers};
+use crate::payload::{JSON, json_bytes};
 
 const LOCATION: &str = "Location";
 const ETAG: &str = "ETag";
 const DISPOSITION: &str = "Content-Disposition";
-
-/// Adds headers to the documentation of a response. The documents describe each of them once, by its name.
-pub(crate) fn with_headers(mut meta: MetaResponses, names: &[&str]) -> MetaResponses {
-    let header = |name: &&str| MetaHeader {
-        name: (*name).to_owned(),
-        description: None,
-        required: false,
-        deprecated: false,
-        schema: MetaSchemaRef::Inline(Box::new(MetaSchema::ANY)),
-    };
-    meta.responses[0].headers.extend(names.iter().map(header));
-    meta
-}
 
 fn json<const N: usize>(
     status: StatusCode,
