@@ -93,7 +93,6 @@ impl Api {
     ) -> Result<Json<Page<TestClock>>, ApiError> {
         let list = self.0.cursors.list_for(&caller, &"listTestClocks");
         let after = list.decode::<HotelId>(cursor.0)?;
-
         let request = ListTestClocks { after, limit: limit.0.with_next() };
         let pages = self.0.list_for_staff(&caller.call(), request).await?;
         let mut clocks: Vec<_> = pages.replies.into_iter().flatten().collect();

@@ -204,7 +204,6 @@ impl From<InvoiceStatus> for Invoice {
             net_amount: vat.net,
             amount: vat.amount,
         };
-
         Self {
             id: Id(content.id),
             number: content.number.clone(),

@@ -82,7 +82,6 @@ impl Api {
             }
             return Ok(self.0.with_change(&call, stored, preview).await);
         }
-
         let command = ChangeStay { expect, ..ChangeStay::new(reservation, preview.quote) };
         let changed = self.0.call(&call, command).await?;
         Ok(self.0.with_change(&call, changed.reservation, changed.change).await)

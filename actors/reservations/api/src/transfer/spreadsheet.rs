@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use api_types::{Body, id, scope};
-
 use domain::HotelId;
 use edge::{ApiError, Json, SignedIn};
 use input::{Code, Faults, Input, Secret, Shape, Value};
