@@ -60,7 +60,7 @@ pub(crate) async fn booking(
             Ok(booking.map(|booking| Booking { guest_name: String::new(), guest_email: None, ..booking }))
         }
         Ok((_, booking)) => Ok(booking),
-        Err(unavailable @ BankError::Unavailable(_)) => Err(unavailable.to_string()),
+        Err(unavailable @ BankError::Unavailable { .. }) => Err(unavailable.to_string()),
         Err(BankError::Declined { .. } | BankError::Refused { .. }) => Ok(None),
     }
 }

@@ -132,7 +132,7 @@ impl BankEffects {
         .await
         {
             Ok(()) => Outcome::Done,
-            Err(BankError::Unavailable(why)) => Outcome::Retry(why),
+            Err(BankError::Unavailable { why, .. }) => Outcome::Retry(why),
             Err(refused) => Outcome::Poison(refused.to_string()),
         }
     }
@@ -161,7 +161,7 @@ impl BankEffects {
             Err(error) if self.bank.account().is_some() && error.is_of_key() => {
                 BankReport::NoIntent { code: "bank_unavailable".to_owned() }
             }
-            Err(BankError::Unavailable(why)) => return Outcome::Retry(why),
+            Err(BankError::Unavailable { why, .. }) => return Outcome::Retry(why),
             Err(BankError::Declined { code, .. }) => BankReport::NoIntent { code },
             Err(BankError::Refused { is_unknown, code, message: _ }) => {
                 tracing::warn!(%payment, %code, "the bank refused to create an intent");
@@ -283,7 +283,7 @@ impl BankEffects {
         let known = record.map(|record| record.refunds).unwrap_or_default();
         let refunds = match self.bank.refunds(payment, intent).await {
             Ok(refunds) => refunds,
-            Err(BankError::Unavailable(why)) => return Outcome::Retry(why),
+            Err(BankError::Unavailable { why, .. }) => return Outcome::Retry(why),
             Err(refused) => return Outcome::Poison(refused.to_string()),
         };
         if let Some(found) = refunds.iter().find(|found| found.refund == refund) {
@@ -308,7 +308,7 @@ impl BankEffects {
         }
         match self.bank.refund(payment, refund, intent, amount, &reason, &key).await {
             Ok(status) => report(status),
-            Err(BankError::Unavailable(why)) => Outcome::Retry(why),
+            Err(BankError::Unavailable { why, .. }) => Outcome::Retry(why),
             Err(BankError::Declined { code, .. } | BankError::Refused { code, .. }) => {
                 // The cause may be a dashboard refund or a dispute that is not recorded here yet.
                 let refunds = self.bank.refunds(payment, intent).await.unwrap_or_default();
@@ -332,7 +332,7 @@ impl BankEffects {
 fn reported(payment: PaymentId, found: Result<IntentSnapshot, BankError>) -> Outcome<Command> {
     let found = match found {
         Ok(intent) => intent,
-        Err(BankError::Unavailable(why)) => return Outcome::Retry(why),
+        Err(BankError::Unavailable { why, .. }) => return Outcome::Retry(why),
         Err(BankError::Declined { code, intent: Some(intent) }) => {
             IntentSnapshot { state: IntentState::Failed { code }, ..*intent }
         }

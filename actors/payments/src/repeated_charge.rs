@@ -31,15 +31,14 @@ pub(crate) async fn find(
             continue;
         }
         // An earlier attempt has already confirmed `intent`, so its outcome must be recorded.
-        if with.bank.retrieve(intent).await.map_err(|why| why.to_string())?.state != IntentState::Unconfirmed
-        {
+        if with.bank.retrieve(intent).await?.state != IntentState::Unconfirmed {
             return Ok(None);
         }
         tracing::warn!(payment = %record.id, earlier = %payment, "the bank has made this charge before: it is not repeated");
         if payment != record.id {
             with.enter(&earlier).await?;
         }
-        let intent = with.bank.retrieve(&earlier.snapshot.intent).await.map_err(|why| why.to_string())?;
+        let intent = with.bank.retrieve(&earlier.snapshot.intent).await?;
         return Ok(Some(BankReport::ChargedBefore { payment, intent }));
     }
     Ok(None)
@@ -63,8 +62,7 @@ async fn candidates(with: &Reconciliation<'_>, record: &Record, intent: &str) ->
     let mut found = Vec::new();
     let mut after = None::<String>;
     loop {
-        let page =
-            with.bank.list_charges(from, customer, after.as_deref()).await.map_err(|why| why.to_string())?;
+        let page = with.bank.list_charges(from, customer, after.as_deref()).await?;
         found.extend(page.items.into_iter().filter(is_candidate));
         after = page.next;
         if after.is_none() {

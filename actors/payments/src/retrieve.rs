@@ -47,7 +47,7 @@ pub(crate) async fn disputes(bank: &Bank, payment: PaymentId, intent: &str) -> O
 /// A refused request does not park the effect: reconciliation reads the same objects and reports its own
 /// failures.
 fn failed(payment: PaymentId, error: BankError) -> Outcome<Command> {
-    if let BankError::Unavailable(why) = error {
+    if let BankError::Unavailable { why, .. } = error {
         return Outcome::Retry(why);
     }
     tracing::warn!(%payment, %error, "the bank refused to list the refunds or disputes of a payment");

@@ -166,16 +166,16 @@ impl Bank {
         let response = self.transport.send(request).await;
         let has_response = response.is_ok();
         let answered =
-            response.map_err(BankError::Unavailable).and_then(|(status, body)| read(status, &body));
+            response.map_err(BankError::unavailable).and_then(|(status, body)| read(status, &body));
         match &answered {
-            Err(BankError::Unavailable(why)) => self.signals.failed(kind, why.clone(), has_response),
+            Err(BankError::Unavailable { why, .. }) => self.signals.failed(kind, why.clone(), has_response),
             _ => self.signals.succeeded(&kind),
         }
         let result = match &answered {
             Ok(_) => "ok",
             Err(BankError::Declined { .. }) => "declined",
             Err(BankError::Refused { .. }) => "refused",
-            Err(BankError::Unavailable(_)) => "unavailable",
+            Err(BankError::Unavailable { .. }) => "unavailable",
         };
         metrics::counter!("auberge_bank_requests_total", "result" => result).increment(1);
         metrics::histogram!("auberge_bank_request_seconds").record(begun.elapsed().as_secs_f64());
@@ -195,7 +195,7 @@ fn kind_of(request: &BankRequest) -> String {
 
 fn read<T: DeserializeOwned>(status: u16, body: &[u8]) -> Result<T, BankError> {
     if (200..300).contains(&status) {
-        let unreadable = |error| BankError::Unavailable(format!("the response is invalid: {error}"));
+        let unreadable = |error| BankError::unavailable(format!("the response is invalid: {error}"));
         return serde_json::from_slice(body).map_err(unreadable);
     }
     Err(error_of(

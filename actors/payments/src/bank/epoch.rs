@@ -7,7 +7,7 @@
 use contracts::payments::BankMode;
 use protocol::Timestamp;
 
-use super::client::Bank;
+use super::client::{Bank, Form};
 use super::error::BankError;
 use super::objects::{Customer, List};
 
@@ -17,22 +17,28 @@ impl Bank {
     /// # Errors
     /// Why it could not be read.
     pub async fn epoch(&self) -> Result<Option<Timestamp>, String> {
+        Ok(self.read_epoch().await?)
+    }
+
+    async fn read_epoch(&self) -> Result<Option<Timestamp>, BankError> {
         if self.mode() == BankMode::None {
             return Ok(None);
         }
-        let query = vec![("email", self.epoch_address()), ("limit", "100".to_owned())];
-        let list: List<Customer> =
-            self.get("/v1/customers", query).await.map_err(|error| error.to_string())?;
+        let customers = self.customers(self.epoch_address()).await?;
         let epoch = |customer: Customer| customer.metadata?.get("epoch")?.parse().ok();
-        Ok(list.data.into_iter().filter_map(epoch).max().map(Timestamp))
+        Ok(customers.into_iter().filter_map(epoch).max().map(Timestamp))
     }
 
     /// Fails unless this is the newest instance of the store. Called before any money moves, including in a
     /// hotel's own account.
     pub(crate) async fn check_epoch(&self) -> Result<(), BankError> {
         let server = self.own_account.as_ref().map_or(self, |own| &own.server);
-        if server.signals.is_replaced_by(server.epoch().await.map_err(BankError::Unavailable)?) {
-            return Err(BankError::Unavailable("another instance of this store has taken over".to_owned()));
+        // Any failure to read it is retried.
+        let unavailable = |error: BankError| {
+            if error.is_of_key() { error } else { BankError::unavailable(error.to_string()) }
+        };
+        if server.signals.is_replaced_by(server.read_epoch().await.map_err(unavailable)?) {
+            return Err(BankError::unavailable("another instance of this store has taken over".to_owned()));
         }
         Ok(())
     }
@@ -50,7 +56,17 @@ impl Bank {
             ("description", "Auberge: a restored or copied server took over. Do not delete.".to_owned()),
             ("metadata[epoch]", epoch.millis().to_string()),
         ];
-        self.post::<Customer>("/v1/customers", form, None).await.map(drop).map_err(|error| error.to_string())
+        Ok(self.add_customer(form).await?)
+    }
+
+    /// The newest customers with this address.
+    pub(super) async fn customers(&self, email: String) -> Result<Vec<Customer>, BankError> {
+        let query = vec![("email", email), ("limit", "100".to_owned())];
+        Ok(self.get::<List<Customer>>("/v1/customers", query).await?.data)
+    }
+
+    pub(super) async fn add_customer(&self, form: Form) -> Result<(), BankError> {
+        self.post::<Customer>("/v1/customers", form, None).await.map(drop)
     }
 
     /// The domain is reserved, so nothing is delivered there.

@@ -4,14 +4,16 @@ use contracts::payments::IntentSnapshot;
 
 use super::objects::{ErrorObject, decline_code_of};
 
-const KEY_REFUSED: &str = "Stripe has refused the key";
-
 /// Why a request to the bank failed.
 #[derive(Debug, Clone, thiserror::Error)]
 pub(crate) enum BankError {
     /// No response, or a temporary error. Whether the request was executed is unknown.
-    #[error("{}", unavailable(.0))]
-    Unavailable(String),
+    #[error("{}{why}", if self.is_of_key() { "" } else { "the bank is unavailable: " })]
+    Unavailable {
+        why: String,
+        /// The status of the response, if that is the reason.
+        status: Option<u16>,
+    },
     /// The card was declined.
     #[error("declined: {code}")]
     Declined {
@@ -30,7 +32,17 @@ pub(crate) enum BankError {
     },
 }
 
+impl From<BankError> for String {
+    fn from(error: BankError) -> Self {
+        error.to_string()
+    }
+}
+
 impl BankError {
+    pub(super) const fn unavailable(why: String) -> Self {
+        Self::Unavailable { why, status: None }
+    }
+
     /// The error for a request that is refused before it is sent.
     pub(super) fn refused(code: &str) -> Self {
         Self::Refused { is_unknown: false, code: code.to_owned(), message: String::new() }
@@ -38,14 +50,16 @@ impl BankError {
 
     /// Whether the key is revoked, or lacks a permission.
     pub(crate) fn is_of_key(&self) -> bool {
-        matches!(self, Self::Unavailable(why) if why.starts_with(KEY_REFUSED))
+        matches!(self, Self::Unavailable { status: Some(401 | 403), .. })
     }
 
     pub(super) fn is_internal(&self) -> bool {
-        matches!(self, Self::Unavailable(why) if *why == responded_with(500))
+        matches!(self, Self::Unavailable { status: Some(500), .. })
     }
 
     /// Whether the bank rejected this parameter, as servers that implement a subset of the API may do.
+    ///
+    /// Stripe would name it in `param`, but accepts all that are asked about here. localstripe names it only in its message.
     pub(super) fn rejects(&self, parameter: &str) -> bool {
         matches!(self, Self::Refused { is_unknown: false, message, .. } if message.contains(parameter))
     }
@@ -53,14 +67,10 @@ impl BankError {
 
 fn responded_with(status: u16) -> String {
     match status {
-        401 => format!("{KEY_REFUSED} (401): it is wrong or was revoked"),
-        403 => format!("{KEY_REFUSED} (403): it lacks a permission"),
+        401 => "Stripe has refused the key (401): it is wrong or was revoked".to_owned(),
+        403 => "Stripe has refused the key (403): it lacks a permission".to_owned(),
         _ => format!("it responded with {status}"),
     }
-}
-
-fn unavailable(why: &str) -> String {
-    if why.starts_with(KEY_REFUSED) { why.to_owned() } else { format!("the bank is unavailable: {why}") }
 }
 
 /// Converts an error response.
@@ -69,17 +79,15 @@ pub(super) fn error_of(status: u16, error: ErrorObject) -> BankError {
     match status {
         // A wrong key (401, 403) is retried until an operator corrects it. Idempotency conflicts, rate limits
         // and server errors are temporary.
-        401 | 403 | 409 | 429 | 500.. => BankError::Unavailable(responded_with(status)),
-        402 => {
-            let code = decline_code_of(error.code.as_deref(), error.decline_code.as_deref());
-            BankError::Declined { code, intent }
+        401 | 403 | 409 | 429 | 500.. => {
+            BankError::Unavailable { why: responded_with(status), status: Some(status) }
         }
-        _ if error.kind.as_deref() == Some("card_error") => {
+        _ if status == 402 || error.kind.as_deref() == Some("card_error") => {
             let code = decline_code_of(error.code.as_deref(), error.decline_code.as_deref());
             BankError::Declined { code, intent }
         }
         _ if error.code.as_deref() == Some("lock_timeout") => {
-            BankError::Unavailable("the intent is busy".into())
+            BankError::unavailable("the intent is busy".into())
         }
         _ => {
             let code = error.code.unwrap_or_else(|| "bank_refused".to_owned());

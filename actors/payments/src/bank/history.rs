@@ -9,7 +9,7 @@ use domain::PaymentId;
 use protocol::Timestamp;
 
 use super::client::Bank;
-use super::objects::{Customer, List};
+use super::objects::Customer;
 
 impl Bank {
     /// The epoch and the number of the newest mark.
@@ -22,15 +22,12 @@ impl Bank {
 
     /// The epoch, the number and the customer's id of each mark.
     async fn marks(&self) -> Result<Vec<(Timestamp, u64, String)>, String> {
-        let query = vec![("email", self.mark_address()), ("limit", "100".to_owned())];
-        let list: List<Customer> =
-            self.get("/v1/customers", query).await.map_err(|error| error.to_string())?;
         let mark = |customer: Customer| {
             let metadata = customer.metadata?;
             let epoch = Timestamp(metadata.get("of_epoch")?.parse().ok()?);
             Some((epoch, metadata.get("number")?.parse::<u64>().ok()?, customer.id))
         };
-        Ok(list.data.into_iter().filter_map(mark).collect())
+        Ok(self.customers(self.mark_address()).await?.into_iter().filter_map(mark).collect())
     }
 
     /// Sets the mark of an instance. Safe to repeat: a late request can only lower the number, which raises no alarm.
@@ -53,7 +50,7 @@ impl Bank {
             ("metadata[of_epoch]", epoch.millis().to_string()),
             ("metadata[number]", number.to_string()),
         ];
-        self.post::<Customer>("/v1/customers", form, None).await.map(drop).map_err(|error| error.to_string())
+        Ok(self.add_customer(form).await?)
     }
 
     /// This store's successful charges on the first page of those since `from`.
@@ -61,7 +58,7 @@ impl Bank {
     /// # Errors
     /// Why they could not be read.
     pub async fn latest_charges(&self, from: Timestamp) -> Result<Vec<PaymentId>, String> {
-        let page = self.list_charges(from, None, None).await.map_err(|error| error.to_string())?;
+        let page = self.list_charges(from, None, None).await?;
         let charged = page.items.into_iter().filter(|own| own.snapshot.state == IntentState::Succeeded);
         Ok(charged.map(|own| own.payment).collect())
     }
@@ -71,7 +68,7 @@ impl Bank {
     /// # Errors
     /// Why they could not be read.
     pub async fn latest_recovery_records(&self, from: Timestamp) -> Result<Vec<RecoveryRecord>, String> {
-        Ok(self.list_recovery_records(from, None).await.map_err(|error| error.to_string())?.items)
+        Ok(self.list_recovery_records(from, None).await?.items)
     }
 
     fn mark_address(&self) -> String {

@@ -31,7 +31,7 @@ impl Bank {
             ("metadata[payment]", record.payment.to_string()),
             fact,
         ];
-        self.post::<Customer>("/v1/customers", form, None).await.map(drop)
+        self.add_customer(form).await
     }
 
     /// The recovery records created since `from`.
@@ -40,13 +40,8 @@ impl Bank {
         from: Timestamp,
         after: Option<&str>,
     ) -> Result<Page<RecoveryRecord>, BankError> {
-        self.list(
-            ("/v1/customers", vec![("email", self.recovery_address())]),
-            (from, Vec::new()),
-            after,
-            parse,
-        )
-        .await
+        let query = vec![("email", self.recovery_address())];
+        self.list(("/v1/customers", query), (from, Vec::new()), after, parse).await
     }
 
     fn recovery_address(&self) -> String {

@@ -15,7 +15,7 @@ use domain::{PaymentId, ReservationId};
 use group::Failure;
 use protocol::Timestamp;
 
-use super::{Reconciliation, TIMEOUT, Why, away};
+use super::{Reconciliation, TIMEOUT, Why};
 use crate::bank::{BankError, OwnIntent};
 
 /// The shortest retention of a hold. The unknown payment of a younger intent was lost, and a pass restores those in their order.
@@ -54,7 +54,7 @@ impl Reconciliation<'_> {
         };
         match self.bank.retrieve_own(intent).await {
             Ok(Some(own)) if is_late_charge(&own) => self.enter(&own).await,
-            Err(BankError::Unavailable(why)) => Err(why),
+            Err(BankError::Unavailable { why, .. }) => Err(why),
             Ok(_) | Err(_) => Ok(()),
         }
     }
@@ -127,7 +127,7 @@ impl Reconciliation<'_> {
     /// Retrieves the intent again, since the list may be stale, and adds the details for its receipt.
     async fn fetch(&self, own: &OwnIntent) -> Result<EnterIntent, Why> {
         let OwnIntent { payment, reservation, created_at, .. } = *own;
-        let (intent, booking) = self.bank.retrieve_with_booking(&own.snapshot.intent).await.map_err(away)?;
+        let (intent, booking) = self.bank.retrieve_with_booking(&own.snapshot.intent).await?;
         let account = self.bank.account().cloned();
         let hotel =
             account.as_ref().map(|account| account.0).or(booking.as_ref().map(|booking| booking.hotel));

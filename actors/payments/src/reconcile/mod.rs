@@ -165,19 +165,19 @@ impl Reconciliation<'_> {
         let period = (pass.from.plus_secs(-OVERLAP_SECS), pass.until);
         Ok(match pass.step.clone() {
             PassStep::Intents { after } => {
-                let page = self.bank.list_charges(bank_from, None, after.as_deref()).await.map_err(away)?;
+                let page = self.bank.list_charges(bank_from, None, after.as_deref()).await?;
                 pass.again |= at_bank::is_any_processing(&page.items, pass.until);
                 self.compare_intents(page.items).await?;
                 page.next.map(|last| PassStep::Intents { after: Some(last) })
             }
             PassStep::SavedCards { after } => {
-                let page = self.bank.list_saved_cards(bank_from, after.as_deref()).await.map_err(away)?;
+                let page = self.bank.list_saved_cards(bank_from, after.as_deref()).await?;
                 pass.again |= at_bank::is_any_processing(&page.items, pass.until);
                 self.compare_saved_cards(page.items, pass).await?;
                 page.next.map(|last| PassStep::SavedCards { after: Some(last) })
             }
             PassStep::Refunds { after } => {
-                let page = self.bank.list_refunds(bank_from, after.as_deref()).await.map_err(away)?;
+                let page = self.bank.list_refunds(bank_from, after.as_deref()).await?;
                 self.compare_refunds(self.with_payments(page.items).await?).await?;
                 page.next.map(|last| PassStep::Refunds { after: Some(last) })
             }
@@ -186,8 +186,7 @@ impl Reconciliation<'_> {
                 next.map(|last| PassStep::Disputes { after: Some(last) })
             }
             PassStep::RecoveryRecords { after } => {
-                let page =
-                    self.bank.list_recovery_records(bank_from, after.as_deref()).await.map_err(away)?;
+                let page = self.bank.list_recovery_records(bank_from, after.as_deref()).await?;
                 self.compare_recovery_records(page.items).await?;
                 page.next.map(|last| PassStep::RecoveryRecords { after: Some(last) })
             }
@@ -324,8 +323,4 @@ const fn name(step: &PassStep) -> &'static str {
         PassStep::Reservations { .. } => "paid reservations",
         PassStep::LostBookings => "the rooms of lost bookings",
     }
-}
-
-fn away(error: crate::bank::BankError) -> Why {
-    error.to_string()
 }

@@ -6,7 +6,7 @@ use contracts::payments::{BankReport, BankReported, Dispute, FindIntentPayments,
 use domain::PaymentId;
 use protocol::Timestamp;
 
-use super::{Reconciliation, Why, away};
+use super::{Reconciliation, Why};
 use crate::bank::ListedRefund;
 
 /// How long a dispute keeps being checked after its creation, in seconds. The bank lists disputes by creation
@@ -21,7 +21,7 @@ impl Reconciliation<'_> {
         from: Timestamp,
         after: Option<&str>,
     ) -> Result<Option<String>, Why> {
-        let page = self.bank.list_disputes(from.plus_secs(-DISPUTE_SECS), None, after).await.map_err(away)?;
+        let page = self.bank.list_disputes(from.plus_secs(-DISPUTE_SECS), None, after).await?;
         let payments =
             self.payments_of(page.items.iter().map(|(intent, _)| intent.clone()).collect()).await?;
         let mut objects: Vec<(Recorded, Dispute)> = Vec::new();
@@ -40,7 +40,7 @@ impl Reconciliation<'_> {
 
     /// Records the disputes of one payment.
     pub async fn enter_disputes(&self, payment: PaymentId, intent: &str) -> Result<(), Why> {
-        let disputes = self.bank.disputes(intent).await.map_err(away)?;
+        let disputes = self.bank.disputes(intent).await?;
         self.report_disputes(payment, disputes).await
     }
 
