@@ -4,13 +4,14 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use contracts::payments::{
-    BankMode, BankReport, BankReported, Command, IntentSnapshot, IntentState, RecoveryRecord, RefundReason,
-    RefundStatus,
+    BankMode, BankReport, Command, IntentSnapshot, IntentState, RecoveryRecord, RefundReason, RefundStatus,
 };
 use domain::{Money, PaymentId, RefundId};
 use group::{EffectContext, Outcome};
 use protocol::Timestamp;
 
+use crate::attempt::EffectError::{Permanent, Transient};
+use crate::attempt::{Attempt, outcome, report};
 use crate::bank::{Bank, BankError, BankSignals, Booking, CardUse, Confirmation, NewIntent};
 use crate::reconcile::Reconciliation;
 use crate::state::PAYMENTS;
@@ -48,24 +49,26 @@ impl BankEffects {
 
     /// Makes one attempt.
     pub async fn perform(&self, context: &EffectContext, effect: Effect) -> Outcome<Command> {
-        let bank = match account_effects::bank_of(self.bank.within(&context.trace), context, &effect) {
-            Ok(bank) => bank,
-            Err(outcome) => return *outcome,
-        };
-        Self { bank, ..self.clone() }.attempt(context, effect).await
+        let bank = account_effects::bank_of(self.bank.within(&context.trace), context, &effect);
+        outcome(match bank {
+            Ok(Some(bank)) => Self { bank, ..self.clone() }.attempt(context, effect).await,
+            Ok(None) => effect.payment().map_or(Ok(None), |payment| no_intent(payment, "bank_refused")),
+            Err(error) => Err(error),
+        })
     }
 
-    async fn attempt(&self, context: &EffectContext, effect: Effect) -> Outcome<Command> {
-        let key_number = context.attempt / ATTEMPTS_PER_KEY;
+    async fn attempt(&self, context: &EffectContext, effect: Effect) -> Attempt {
         match effect {
             Effect::CreateIntent { payment, reservation, amount, payment_method } => {
-                let card_use = CardUse::Once;
-                let booking = None;
-                self.create(
-                    context,
-                    NewIntent { payment, reservation, amount, payment_method, card_use, booking },
-                )
-                .await
+                let new = NewIntent {
+                    payment,
+                    reservation,
+                    amount,
+                    payment_method,
+                    card_use: CardUse::Once,
+                    booking: None,
+                };
+                self.create(context, new).await
             }
             Effect::Confirm { payment, intent, return_url, not_after } => {
                 self.confirm_once(context, payment, &intent, return_url, not_after).await
@@ -73,7 +76,7 @@ impl BankEffects {
             Effect::Check { payment, intent } => reported(payment, self.bank.retrieve(&intent).await),
             Effect::Cancel { payment, intent } => reported(payment, self.cancel(&intent).await),
             Effect::Refund { payment, refund, intent, amount } => {
-                self.refund(context, payment, refund, &intent, Some(amount), key_number).await
+                self.refund(context, payment, refund, &intent, Some(amount)).await
             }
             Effect::RefundAll { payment, refund, intent } => {
                 if context.attempt == 0 {
@@ -83,7 +86,7 @@ impl BankEffects {
                     );
                     edge::count("auberge_bank_mismatches_total");
                 }
-                self.refund(context, payment, refund, &intent, None, key_number).await
+                self.refund(context, payment, refund, &intent, None).await
             }
             Effect::Reconcile { pass } => {
                 self.reconciliation(context, self.own_signals()).advance(pass).await
@@ -98,15 +101,14 @@ impl BankEffects {
                 retrieve::disputes(&self.bank, payment, &intent).await
             }
             Effect::FindCharge { payment, intent, .. } => {
-                let found =
-                    self.reconciliation(context, self.bank.clone()).find_charge(payment, &intent).await;
-                found.map_or_else(Outcome::Retry, |()| Outcome::Done)
+                let reconciliation = self.reconciliation(context, self.bank.clone());
+                reconciliation.find_charge(payment, &intent).await.map(|()| None).map_err(Transient)
             }
             Effect::WriteRecoveryRecord { record } => self.write_recovery_record(record).await,
             Effect::MailReceipt { .. }
             | Effect::MailVoid { .. }
             | Effect::MailRefund { .. }
-            | Effect::MailLoss { .. } => Outcome::Poison("a mail is no request to the bank".to_owned()),
+            | Effect::MailLoss { .. } => Err(Permanent("a mail is no request to the bank".to_owned())),
         }
     }
 
@@ -120,57 +122,41 @@ impl BankEffects {
         self.bank.clone().with_signals(BankSignals::default())
     }
 
-    async fn write_recovery_record(&self, record: RecoveryRecord) -> Outcome<Command> {
-        if self.bank.mode() == BankMode::None {
-            return Outcome::Done;
-        }
-        // A recovery record can lead to a refund, so only the newest instance may write one.
-        match async {
+    async fn write_recovery_record(&self, record: RecoveryRecord) -> Attempt {
+        if self.bank.mode() != BankMode::None {
+            // A recovery record can lead to a refund, so only the newest instance may write one.
             self.bank.check_epoch().await?;
-            self.bank.write_recovery_record(record).await
+            self.bank.write_recovery_record(record).await?;
         }
-        .await
-        {
-            Ok(()) => Outcome::Done,
-            Err(BankError::Unavailable { why, .. }) => Outcome::Retry(why),
-            Err(refused) => Outcome::Poison(refused.to_string()),
-        }
+        Ok(None)
     }
 
     /// Creates an intent. A retry may create a second one, which is harmless: only the recorded intent is
     /// ever confirmed.
-    async fn create(&self, context: &EffectContext, mut new: NewIntent) -> Outcome<Command> {
+    async fn create(&self, context: &EffectContext, mut new: NewIntent) -> Attempt {
         let payment = new.payment;
-        match context.read(|view| view.get(&PAYMENTS, &payment)).await {
-            Ok(Some(record)) => {
-                new.card_use = match &record.card {
-                    Some(card) if !record.saves_card() => {
-                        CardUse::Saved { customer: card.customer.clone(), key: record.charge_key }
-                    }
-                    _ if record.saves_card() => CardUse::Save,
-                    _ => CardUse::Once,
-                };
-                new.booking = record.payable.map(Booking::from);
-            }
-            Ok(None) => {}
-            Err(unavailable) => return Outcome::Retry(unavailable.to_string()),
+        if let Some(record) = context.read(|view| view.get(&PAYMENTS, &payment)).await? {
+            new.card_use = match &record.card {
+                _ if record.saves_card() => CardUse::Save,
+                Some(card) => CardUse::Saved { customer: card.customer.clone(), key: record.charge_key },
+                None => CardUse::Once,
+            };
+            new.booking = record.payable.map(Booking::from);
         }
-        let report = match self.bank.create(new).await {
-            Ok(intent) => BankReport::IntentCreated { intent, mode: self.bank.mode() },
+        match self.bank.create(new).await {
+            Ok(intent) => report(payment, BankReport::IntentCreated { intent, mode: self.bank.mode() }),
             // Fail now rather than keep the guest waiting until the hotel enters new keys.
             Err(error) if self.bank.account().is_some() && error.is_of_key() => {
-                BankReport::NoIntent { code: "bank_unavailable".to_owned() }
+                no_intent(payment, "bank_unavailable")
             }
-            Err(BankError::Unavailable { why, .. }) => return Outcome::Retry(why),
-            Err(BankError::Declined { code, .. }) => BankReport::NoIntent { code },
+            Err(BankError::Unavailable { why, .. }) => Err(Transient(why)),
+            Err(BankError::Declined { code, .. }) => no_intent(payment, &code),
             Err(BankError::Refused { is_unknown, code, message: _ }) => {
                 tracing::warn!(%payment, %code, "the bank refused to create an intent");
                 // An unknown object here can only be the payment method.
-                let code = if is_unknown { "invalid_payment_method" } else { "bank_refused" };
-                BankReport::NoIntent { code: code.to_owned() }
+                no_intent(payment, if is_unknown { "invalid_payment_method" } else { "bank_refused" })
             }
-        };
-        Outcome::Report(BankReported { payment, report }.into())
+        }
     }
 
     /// Confirms an intent, unless the bank has already made the same charge.
@@ -181,21 +167,17 @@ impl BankEffects {
         intent: &str,
         return_url: String,
         not_after: Timestamp,
-    ) -> Outcome<Command> {
+    ) -> Attempt {
         let (record, generation) =
-            match context.read(|view| (view.get(&PAYMENTS, &payment), view.generation())).await {
-                Ok(read) => read,
-                Err(unavailable) => return Outcome::Retry(unavailable.to_string()),
-            };
-        if let Some(record) =
-            record.as_ref().filter(|record| record.is_off_session || record.generation != generation)
+            context.read(|view| (view.get(&PAYMENTS, &payment), view.generation())).await?;
+        if let Some(record) = &record
+            && (record.is_off_session || record.generation != generation)
         {
-            match repeated_charge::find(&self.reconciliation(context, self.bank.clone()), record, intent)
-                .await
+            let reconciliation = self.reconciliation(context, self.bank.clone());
+            if let Some(earlier) =
+                repeated_charge::find(&reconciliation, record, intent).await.map_err(Transient)?
             {
-                Ok(Some(report)) => return Outcome::Report(BankReported { payment, report }.into()),
-                Ok(None) => {}
-                Err(why) => return Outcome::Retry(why),
+                return report(payment, earlier);
             }
         }
         // Charge nothing if the payment was abandoned after this effect was queued, for example during a bank
@@ -225,9 +207,9 @@ impl BankEffects {
         key_number: u32,
     ) -> Result<IntentSnapshot, BankError> {
         if key_number > 0 {
-            let found = self.bank.retrieve(intent).await?;
-            if found.state != IntentState::Unconfirmed {
-                return Ok(found);
+            let now = self.bank.retrieve(intent).await?;
+            if now.state != IntentState::Unconfirmed {
+                return Ok(now);
             }
         }
         // The hold has ended, so a charge would only have to be refunded.
@@ -271,49 +253,37 @@ impl BankEffects {
         refund: RefundId,
         intent: &str,
         amount: Option<Money>,
-        key_number: u32,
-    ) -> Outcome<Command> {
-        let report = |status| {
-            Outcome::Report(BankReported { payment, report: BankReport::Refund { refund, status } }.into())
-        };
-        let record = match context.read(|view| view.get(&PAYMENTS, &payment)).await {
-            Ok(record) => record,
-            Err(unavailable) => return Outcome::Retry(unavailable.to_string()),
-        };
+    ) -> Attempt {
+        let report_status = |status| report(payment, BankReport::Refund { refund, status });
+        let record = context.read(|view| view.get(&PAYMENTS, &payment)).await?;
         let known = record.map(|record| record.refunds).unwrap_or_default();
-        let refunds = match self.bank.refunds(payment, intent).await {
-            Ok(refunds) => refunds,
-            Err(BankError::Unavailable { why, .. }) => return Outcome::Retry(why),
-            Err(refused) => return Outcome::Poison(refused.to_string()),
-        };
-        if let Some(found) = refunds.iter().find(|found| found.refund == refund) {
-            if found.status == RefundStatus::Failed {
+        let refunds = self.bank.refunds(payment, intent).await?;
+        if let Some(existing) = refunds.iter().find(|listed| listed.refund == refund) {
+            if existing.status == RefundStatus::Failed {
                 tracing::error!(%payment, %refund, "a refund failed at the bank: staff has to resolve it");
             }
-            return report(found.status);
+            return report_status(existing.status);
         }
         let reason = known.iter().find(|row| row.id == refund).map(|row| row.reason.clone());
         let reason = reason.unwrap_or(RefundReason::TooLate);
         // Dashboard refunds are only retrieved, never created here.
         if reason == RefundReason::AtBank {
-            return Outcome::Done;
+            return Ok(None);
         }
         // The amount may already have been refunded, either in the dashboard or before a data loss.
-        if let Some(found) = retrieve::unknown(payment, refunds, &known, Some(refund)) {
-            return found;
+        if let Some(unknown) = retrieve::unknown(refunds, &known, Some(refund)) {
+            return report(payment, unknown);
         }
-        let key = format!("{refund}-{key_number}");
-        if let Err(why) = self.bank.check_epoch().await {
-            return Outcome::Retry(why.to_string());
-        }
+        let key = format!("{refund}-{}", context.attempt / ATTEMPTS_PER_KEY);
+        self.bank.check_epoch().await.map_err(|error| Transient(error.to_string()))?;
         match self.bank.refund(payment, refund, intent, amount, &reason, &key).await {
-            Ok(status) => report(status),
-            Err(BankError::Unavailable { why, .. }) => Outcome::Retry(why),
+            Ok(status) => report_status(status),
+            Err(BankError::Unavailable { why, .. }) => Err(Transient(why)),
             Err(BankError::Declined { code, .. } | BankError::Refused { code, .. }) => {
                 // The cause may be a dashboard refund or a dispute that is not recorded here yet.
                 let refunds = self.bank.refunds(payment, intent).await.unwrap_or_default();
-                if let Some(found) = retrieve::unknown(payment, refunds, &known, Some(refund)) {
-                    return found;
+                if let Some(unknown) = retrieve::unknown(refunds, &known, Some(refund)) {
+                    return report(payment, unknown);
                 }
                 if code == "charge_disputed" {
                     let reconciliation = self.reconciliation(context, self.bank.clone());
@@ -322,29 +292,28 @@ impl BankEffects {
                     }
                 }
                 tracing::error!(%payment, %refund, %code, attempt = context.attempt, "the bank refused a refund: staff has to resolve it");
-                report(RefundStatus::Failed)
+                report_status(RefundStatus::Failed)
             }
         }
     }
 }
 
-/// Converts the result of a request about an intent into the effect's outcome.
-fn reported(payment: PaymentId, found: Result<IntentSnapshot, BankError>) -> Outcome<Command> {
-    let found = match found {
-        Ok(intent) => intent,
-        Err(BankError::Unavailable { why, .. }) => return Outcome::Retry(why),
+/// Reports the result of a request about an intent.
+fn reported(payment: PaymentId, result: Result<IntentSnapshot, BankError>) -> Attempt {
+    let intent = match result {
         Err(BankError::Declined { code, intent: Some(intent) }) => {
             IntentSnapshot { state: IntentState::Failed { code }, ..*intent }
         }
         // The bank has been replaced, or has lost its data.
         Err(BankError::Refused { is_unknown: true, .. }) => {
             tracing::error!(%payment, "the bank does not know the intent of a payment");
-            let report = BankReport::NoIntent { code: "bank_refused".to_owned() };
-            return Outcome::Report(BankReported { payment, report }.into());
+            return no_intent(payment, "bank_refused");
         }
-        Err(refused @ (BankError::Declined { intent: None, .. } | BankError::Refused { .. })) => {
-            return Outcome::Poison(refused.to_string());
-        }
+        result => result?,
     };
-    Outcome::Report(BankReported { payment, report: BankReport::Intent(found) }.into())
+    report(payment, BankReport::Intent(intent))
+}
+
+fn no_intent(payment: PaymentId, code: &str) -> Attempt {
+    report(payment, BankReport::NoIntent { code: code.to_owned() })
 }

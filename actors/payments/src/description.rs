@@ -1,32 +1,27 @@
 //! Describes a queued or failed email or bank call for operators.
 
-use domain::PaymentId;
 use group::{EffectDescription, EffectKind, View};
 
 use crate::Effect;
 use crate::state::PAYMENTS;
 
 pub(crate) fn describe(view: &View<'_>, effect: &Effect) -> EffectDescription {
-    let mail = |payment: &PaymentId| {
-        let payable = view.get(&PAYMENTS, payment).and_then(|record| record.payable);
+    let description = if effect.is_mail() {
+        let payable = effect.payment().and_then(|payment| view.get(&PAYMENTS, &payment)?.payable);
         EffectDescription::mail(effect, payable.and_then(|payable| payable.guest_email).as_deref())
+    } else {
+        EffectDescription::named(EffectKind::Bank, effect)
     };
-    let bank = || EffectDescription::named(EffectKind::Bank, effect);
-    match effect {
-        Effect::CreateIntent { payment, .. }
-        | Effect::Confirm { payment, .. }
-        | Effect::Check { payment, .. }
-        | Effect::FindRefunds { payment, .. }
-        | Effect::FindDisputes { payment, .. }
-        | Effect::FindCharge { payment, .. }
-        | Effect::Cancel { payment, .. } => bank().about(payment),
-        Effect::Refund { refund, .. } | Effect::RefundAll { refund, .. } => bank().about(refund),
-        Effect::WriteRecoveryRecord { record } => bank().about(record.reservation),
-        Effect::Reconcile { .. } => bank(),
-        Effect::ReconcileAccount { account, .. } => bank().about(account.0),
-        Effect::MailReceipt { payment } | Effect::MailVoid { payment } | Effect::MailLoss { payment, .. } => {
-            mail(payment).about(payment)
-        }
-        Effect::MailRefund { payment, refund } => mail(payment).about(refund),
+    match (effect, effect.payment()) {
+        (
+            Effect::Refund { refund, .. }
+            | Effect::RefundAll { refund, .. }
+            | Effect::MailRefund { refund, .. },
+            _,
+        ) => description.about(refund),
+        (Effect::WriteRecoveryRecord { record }, _) => description.about(record.reservation),
+        (Effect::ReconcileAccount { account, .. }, _) => description.about(account.0),
+        (_, Some(payment)) => description.about(payment),
+        (_, None) => description,
     }
 }

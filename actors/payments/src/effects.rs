@@ -9,19 +9,14 @@ use protocol::Timestamp;
 
 use crate::bank::Bank;
 use crate::mails::Mails;
-use crate::{BankEffects, Effect, Payments, description};
+use crate::{BankEffects, Effect, Payments, attempt, description};
 
 /// Performs the effects.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Debug)]
+#[debug("PaymentEffects {{ bank: {:?}, .. }}", at_bank.bank)]
 pub struct PaymentEffects {
     at_bank: BankEffects,
     mails: Arc<Mails>,
-}
-
-impl std::fmt::Debug for PaymentEffects {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("PaymentEffects").field("bank", &self.at_bank.bank).finish_non_exhaustive()
-    }
 }
 
 impl PaymentEffects {
@@ -46,28 +41,21 @@ impl PaymentEffects {
 
 impl Effects<Payments> for PaymentEffects {
     async fn perform(&self, context: &EffectContext, effect: Effect) -> Outcome<Command> {
-        match effect {
+        let mailed = match effect {
             Effect::MailReceipt { payment } => self.mails.receipt(context, payment, false).await,
             Effect::MailVoid { payment } => self.mails.receipt(context, payment, true).await,
             Effect::MailRefund { payment, refund } => self.mails.refund(context, payment, refund).await,
             Effect::MailLoss { payment, refund } => {
                 self.mails.loss(context, &self.at_bank.bank.within(&context.trace), payment, refund).await
             }
-            effect => self.at_bank.perform(context, effect).await,
-        }
+            effect => return self.at_bank.perform(context, effect).await,
+        };
+        attempt::outcome(mailed.map(|()| None))
     }
 
     fn is_background(&self, effect: &Effect) -> bool {
         // Bank calls for payments run in the foreground, because guests are waiting for them.
-        matches!(
-            effect,
-            Effect::MailReceipt { .. }
-                | Effect::MailVoid { .. }
-                | Effect::MailRefund { .. }
-                | Effect::MailLoss { .. }
-                | Effect::Reconcile { .. }
-                | Effect::ReconcileAccount { .. }
-        )
+        effect.is_mail() || matches!(effect, Effect::Reconcile { .. } | Effect::ReconcileAccount { .. })
     }
 
     fn is_harmless(&self, effect: &Effect) -> bool {

@@ -32,6 +32,7 @@ mod account_effects;
 mod accounts;
 mod affected_booking;
 mod apply;
+mod attempt;
 mod bank;
 mod bank_effects;
 mod comparison;
@@ -157,6 +158,39 @@ pub enum Effect {
     MailVoid { payment: PaymentId },
 }
 
+impl Effect {
+    /// The payment that it is about; `None` for a pass of the reconciliation.
+    const fn payment(&self) -> Option<PaymentId> {
+        match self {
+            Self::CreateIntent { payment, .. }
+            | Self::Confirm { payment, .. }
+            | Self::Check { payment, .. }
+            | Self::Cancel { payment, .. }
+            | Self::FindRefunds { payment, .. }
+            | Self::FindDisputes { payment, .. }
+            | Self::FindCharge { payment, .. }
+            | Self::Refund { payment, .. }
+            | Self::RefundAll { payment, .. }
+            | Self::MailReceipt { payment }
+            | Self::MailVoid { payment }
+            | Self::MailRefund { payment, .. }
+            | Self::MailLoss { payment, .. }
+            | Self::WriteRecoveryRecord { record: RecoveryRecord { payment, .. } } => Some(*payment),
+            Self::Reconcile { .. } | Self::ReconcileAccount { .. } => None,
+        }
+    }
+
+    const fn is_mail(&self) -> bool {
+        matches!(
+            self,
+            Self::MailReceipt { .. }
+                | Self::MailVoid { .. }
+                | Self::MailRefund { .. }
+                | Self::MailLoss { .. }
+        )
+    }
+}
+
 /// The timers of the service. Stored: variants are only appended.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Timer {
@@ -243,37 +277,13 @@ impl Service for Payments {
     }
 
     fn long_poll(query: &Query) -> Option<IsFinal<Self>> {
-        match query {
-            Query::AwaitPayment(_) => Some(|query, answer| match (query, answer) {
-                (Query::AwaitPayment(request), Answer::Awaited(payment)) => {
-                    payment.as_ref().is_some_and(|payment| request.is_final(payment))
-                }
-                _ => true,
-            }),
-            Query::GetPayment(_)
-            | Query::ListReservationPayments(_)
-            | Query::ListPayments(_)
-            | Query::ListChangedPayments(_)
-            | Query::GetReceipt(_)
-            | Query::FindGuestPayments(_)
-            | Query::ListGuestPayments(_)
-            | Query::GetRefundReceipt(_)
-            | Query::GetBankMode(_)
-            | Query::GetReconciledUntil(_)
-            | Query::AreRecorded(_)
-            | Query::FindIntentPayments(_)
-            | Query::ListCaptured(_)
-            | Query::GetFinding(_)
-            | Query::GetEpoch(_)
-            | Query::ListBankAccounts(_)
-            | Query::GetHotelBank(_)
-            | Query::GetAccountSecrets(_)
-            | Query::GetReconciliationHealth(_)
-            | Query::ListHotelFindings(_)
-            | Query::ListLostBookings(_)
-            | Query::GetLastReceipt(_)
-            | Query::ListFindings(_) => None,
-        }
+        let is_final: IsFinal<Self> = |query, answer| match (query, answer) {
+            (Query::AwaitPayment(request), Answer::Awaited(payment)) => {
+                payment.as_ref().is_some_and(|payment| request.is_final(payment))
+            }
+            _ => true,
+        };
+        matches!(query, Query::AwaitPayment(_)).then_some(is_final)
     }
 
     fn polled_row(query: &Query) -> Option<RowKey> {

@@ -5,15 +5,16 @@ mod loss;
 use std::sync::Arc;
 use std::time::Duration;
 
-use contracts::payments::{Command, Receipt, RefundStatus, Refusal};
+use contracts::payments::{Receipt, RefundStatus, Refusal};
 use contracts::pdf::{self, RenderDocument};
 use contracts::reservations::{self, BookingLink, GetGuestContact, GuestContact, GuestDetails};
 use domain::{PaymentId, RefundId, ReservationId};
-use group::{EffectContext, Failure, Outcome, View};
+use group::{EffectContext, Failure, View};
 use guest_texts::{GuestFile, Locale, MailTemplates, text};
-use mail::{Address, Attachment, Mailer, Message, SendError};
+use mail::{Address, Attachment, Mailer, Message};
 use serde_json::{Value, json};
 
+use crate::attempt::EffectError;
 use crate::state::{self, PAYMENTS, Record};
 use crate::{receipt, refund_receipt};
 
@@ -43,14 +44,6 @@ pub struct Mails {
     domain: String,
 }
 
-/// Why a mail was not sent.
-enum MailError {
-    /// A later attempt can succeed.
-    Transient(String),
-    /// An operator has to resolve the cause.
-    Permanent(String),
-}
-
 impl Mails {
     /// `from` is the sender; `booking_url` makes the secret link to a booking. Mails load logos from `public_url`.
     ///
@@ -77,26 +70,7 @@ impl Mails {
         context: &EffectContext,
         payment: PaymentId,
         is_void: bool,
-    ) -> Outcome<Command> {
-        outcome(self.send_receipt(context, payment, is_void).await)
-    }
-
-    /// Sends the notice of a refund with its refund receipt.
-    pub(crate) async fn refund(
-        &self,
-        context: &EffectContext,
-        payment: PaymentId,
-        refund: RefundId,
-    ) -> Outcome<Command> {
-        outcome(self.send_refund(context, payment, refund).await)
-    }
-
-    async fn send_receipt(
-        &self,
-        context: &EffectContext,
-        payment: PaymentId,
-        is_void: bool,
-    ) -> Result<(), MailError> {
+    ) -> Result<(), EffectError> {
         let record = record(context, payment).await?;
         // It was voided since this effect was queued.
         if record.is_voided() && !is_void {
@@ -106,43 +80,34 @@ impl Mails {
         let locale = contact.locale();
         let issued = issued(context, &record, receipt::receipt).await?;
         let number = issued.number.clone();
-        let mut data = Self::data(&record, &contact)?;
-        self.add_brand(context, &record, &mut data).await?;
+        let mut data = self.data(context, &record, &contact).await?;
         let document = document(context, pdf::RECEIPT, issued, &data["brand"]).await?;
-        for_mail(locale, &contact, &mut data);
-        data["booking"]["url"] = (self.booking_url)(record.reservation, contact.link).into();
         data["void"] = is_void.into();
         let hotel = data["hotel"]["name"].as_str().unwrap_or_default();
         let (title, kind) =
             if is_void { ("receipt-void-title", "void") } else { ("receipt-title", "receipt") };
         let subject = text!(locale, title, number = &number, hotel = hotel);
-        let parts = self.templates.of_mail(locale, &data);
-        let message = Message {
-            subject: marked(locale, subject, &data),
-            text: parts.render("receipt.txt").map_err(not_rendered)?,
-            html: parts.render("receipt.html").map_err(not_rendered)?,
-            attachments: vec![attachment(GuestFile::Receipt.name(locale, &number), document)],
-            ..self.message(&contact, format!("{payment}.{kind}@{}", self.domain))?
-        };
-        self.mailer.send(&message).await.map_err(not_sent)
+        let message = self.message(&contact, "receipt", subject, &data, format!("{payment}.{kind}"))?;
+        let attachments = vec![attachment(GuestFile::Receipt.name(locale, &number), document)];
+        Ok(self.mailer.send(&Message { attachments, ..message }).await?)
     }
 
-    async fn send_refund(
+    /// Sends the notice of a refund with its refund receipt.
+    pub(crate) async fn refund(
         &self,
         context: &EffectContext,
         payment: PaymentId,
         id: RefundId,
-    ) -> Result<(), MailError> {
+    ) -> Result<(), EffectError> {
         let record = record(context, payment).await?;
-        let found = record.to_payment();
-        let Some(refund) = found.refunds.iter().find(|refund| refund.id == id) else { return Ok(()) };
+        let refunds = record.to_payment().refunds;
+        let Some(refund) = refunds.iter().find(|refund| refund.id == id) else { return Ok(()) };
         // The refund has failed since this effect was queued.
         if refund.status == RefundStatus::Failed {
             return Ok(());
         }
         let Some(contact) = contact(context, &record).await? else { return Ok(()) };
-        let mut data = Self::data(&record, &contact)?;
-        self.add_brand(context, &record, &mut data).await?;
+        let mut data = self.data(context, &record, &contact).await?;
         let mut refund_receipt = None;
         let mut attachments = Vec::new();
         // A mismatched capture has no receipt, so its refund has no refund receipt.
@@ -159,8 +124,6 @@ impl Mails {
             refund_receipt = Some(number);
         }
         let locale = contact.locale();
-        for_mail(locale, &contact, &mut data);
-        data["booking"]["url"] = (self.booking_url)(record.reservation, contact.link).into();
         data["refund"] = json!({
             "amount": refund.amount.amount,
             "refund_receipt": refund_receipt,
@@ -171,59 +134,66 @@ impl Mails {
             "whole": refund.amount.amount == record.captured,
         });
         let hotel = data["hotel"]["name"].as_str().unwrap_or_default();
-        let parts = self.templates.of_mail(locale, &data);
-        let message = Message {
-            subject: marked(locale, text!(locale, "refund-title", hotel = hotel), &data),
-            text: parts.render("refund.txt").map_err(not_rendered)?,
-            html: parts.render("refund.html").map_err(not_rendered)?,
-            attachments,
-            ..self.message(&contact, format!("{id}.refund@{}", self.domain))?
-        };
-        self.mailer.send(&message).await.map_err(not_sent)
-    }
-
-    async fn add_brand(
-        &self,
-        context: &EffectContext,
-        record: &Record,
-        data: &mut Value,
-    ) -> Result<(), MailError> {
-        let Some(payable) = &record.payable else { return Ok(()) };
-        let call = context.call(TIMEOUT).await;
-        let call = call.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
-        data["brand"] = guest_texts::brand(&context.client, &call, payable.hotel).await;
-        data["public_url"] = self.public_url.as_str().into();
-        Ok(())
+        let subject = text!(locale, "refund-title", hotel = hotel);
+        let message = self.message(&contact, "refund", subject, &data, format!("{id}.refund"))?;
+        Ok(self.mailer.send(&Message { attachments, ..message }).await?)
     }
 
     /// The data of a mail, which is in the guest's present language.
-    fn data(record: &Record, contact: &Contact) -> Result<Value, MailError> {
-        let data = receipt::data(record);
-        let mut data = data.ok_or_else(|| MailError::Permanent(format!("{} is not captured", record.id)))?;
-        data["language"] = contact.locale().tag().into();
+    async fn data(
+        &self,
+        context: &EffectContext,
+        record: &Record,
+        contact: &Contact,
+    ) -> Result<Value, EffectError> {
+        let Some((mut data, hotel)) = receipt::data(record).zip(record.hotel()) else {
+            return Err(EffectError::Permanent(format!("{} is not captured", record.id)));
+        };
+        let locale = contact.locale();
+        data["language"] = locale.tag().into();
+        data["brand"] = guest_texts::brand(&context.client, &context.call(TIMEOUT).await?, hotel).await;
+        data["public_url"] = self.public_url.as_str().into();
+        data["booking"]["url"] = (self.booking_url)(record.reservation, contact.link).into();
+        data["booking"]["guest_name"] = contact.name.as_str().into();
+        data["paid"]["method_name"] = match receipt::method_key(record) {
+            "" => data["paid"]["method"].clone(),
+            key => text!(locale, key).into(),
+        };
         Ok(data)
     }
 
-    fn message(&self, contact: &Contact, message_id: String) -> Result<Message, MailError> {
-        let to = Address::new(contact.name.clone(), contact.email.clone());
+    /// A mail without attachments, marked as a test unless the payment is real. `id` is the local part of its message id.
+    fn message(
+        &self,
+        contact: &Contact,
+        template: &str,
+        subject: String,
+        data: &Value,
+        id: String,
+    ) -> Result<Message, EffectError> {
+        let locale = contact.locale();
+        let parts = self.templates.of_mail(locale, data);
         Ok(Message {
-            to: to.map_err(|error| MailError::Permanent(error.to_string()))?,
+            subject: if data["test"] == false {
+                subject
+            } else {
+                text!(locale, "test-subject", subject = subject)
+            },
+            text: parts.render(&format!("{template}.txt")).map_err(permanent)?,
+            html: parts.render(&format!("{template}.html")).map_err(permanent)?,
+            to: Address::new(contact.name.clone(), contact.email.clone()).map_err(permanent)?,
             cc: Vec::new(),
             from: self.from.clone(),
             reply_to: None,
-            subject: String::new(),
-            text: String::new(),
-            html: String::new(),
             attachments: Vec::new(),
-            message_id,
+            message_id: format!("{id}@{}", self.domain),
         })
     }
 }
 
-async fn record(context: &EffectContext, payment: PaymentId) -> Result<Record, MailError> {
-    let found = context.read(|view| view.get(&PAYMENTS, &payment)).await;
-    let found = found.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
-    found.ok_or_else(|| MailError::Permanent(format!("{payment} does not exist")))
+async fn record(context: &EffectContext, payment: PaymentId) -> Result<Record, EffectError> {
+    let record = context.read(|view| view.get(&PAYMENTS, &payment)).await?;
+    record.ok_or_else(|| EffectError::Permanent(format!("{payment} does not exist")))
 }
 
 /// The recipient of an email.
@@ -245,13 +215,12 @@ impl Contact {
 /// one must receive neither the email nor the link.
 ///
 /// If the reservation was lost, the address stored with the payment is used. `None` if there is no address.
-async fn contact(context: &EffectContext, record: &Record) -> Result<Option<Contact>, MailError> {
+async fn contact(context: &EffectContext, record: &Record) -> Result<Option<Contact>, EffectError> {
     // Only the booker's address is known. Staff print receipts for other guests.
     let Some(payable) = record.payable.as_ref().filter(|_| !record.is_of_other_guest()) else {
         return Ok(None);
     };
-    let call = context.call(TIMEOUT).await;
-    let call = call.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
+    let call = context.call(TIMEOUT).await?;
     let reservation = record.reservation;
     match context.client.call(&call, GetGuestContact { reservation }).await {
         // Staff can book for guests who have no mail address.
@@ -263,7 +232,7 @@ async fn contact(context: &EffectContext, record: &Record) -> Result<Option<Cont
             let email = payable.guest_email.clone();
             Ok(email.map(|email| Contact { name, email, link: None, details: GuestDetails::default() }))
         }
-        Err(failure) => Err(failed(failure)),
+        Err(failure) => Err(failure.into()),
     }
 }
 
@@ -276,10 +245,8 @@ async fn issued(
     context: &EffectContext,
     record: &Record,
     read: impl FnOnce(&View<'_>, &Record) -> Result<Receipt, Refusal> + Send,
-) -> Result<Receipt, MailError> {
-    let found = context.read(move |view| read(view, record)).await;
-    let found = found.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
-    found.map_err(|refusal| MailError::Permanent(refusal.to_string()))
+) -> Result<Receipt, EffectError> {
+    context.read(move |view| read(view, record)).await?.map_err(permanent)
 }
 
 async fn document(
@@ -287,54 +254,13 @@ async fn document(
     template: &str,
     issued: Receipt,
     brand: &Value,
-) -> Result<Vec<u8>, MailError> {
-    let call = context.call(TIMEOUT).await;
-    let call = call.map_err(|unavailable| MailError::Transient(unavailable.to_string()))?;
+) -> Result<Vec<u8>, EffectError> {
+    let call = context.call(TIMEOUT).await?;
     let data_json = guest_texts::with_brand(&issued.data_json, brand.clone());
     let request = RenderDocument { template: template.to_owned(), data_json, issued: issued.text };
-    context.client.call(&call, request).await.map_err(failed)
+    Ok(context.client.call(&call, request).await?)
 }
 
-/// Adds the mail-only data: the name in the greeting, and the payment method in its language.
-fn for_mail(locale: Locale, contact: &Contact, data: &mut Value) {
-    data["booking"]["guest_name"] = contact.name.as_str().into();
-    data["paid"]["method_name"] = match data["paid"]["method_key"].as_str() {
-        None | Some("") => data["paid"]["method"].clone(),
-        Some(key) => text!(locale, key).into(),
-    };
-}
-
-/// The subject, marked as a test unless the payment is real.
-fn marked(locale: Locale, subject: String, data: &Value) -> String {
-    if data["test"] == false { subject } else { text!(locale, "test-subject", subject = subject) }
-}
-
-fn outcome(result: Result<(), MailError>) -> Outcome<Command> {
-    match result {
-        Ok(()) => Outcome::Done,
-        Err(MailError::Transient(why)) => Outcome::Retry(why),
-        Err(MailError::Permanent(why)) => Outcome::Poison(why),
-    }
-}
-
-fn failed<R: std::fmt::Display>(failure: Failure<R>) -> MailError {
-    match failure {
-        Failure::Refused(refusal) => MailError::Permanent(refusal.to_string()),
-        Failure::Unauthenticated(why) => MailError::Transient(why),
-        Failure::Forbidden(_) | Failure::KeyReused | Failure::StaleSignIn | Failure::TooLarge(_) => {
-            MailError::Permanent("not allowed".to_owned())
-        }
-        Failure::Unavailable(why) => MailError::Transient(why.to_string()),
-    }
-}
-
-fn not_rendered(error: impl std::fmt::Display) -> MailError {
-    MailError::Permanent(error.to_string())
-}
-
-fn not_sent(error: SendError) -> MailError {
-    match error {
-        SendError::Permanent(why) => MailError::Permanent(why),
-        SendError::Transient(why) => MailError::Transient(why),
-    }
+fn permanent(error: impl std::fmt::Display) -> EffectError {
+    EffectError::Permanent(error.to_string())
 }

@@ -1,6 +1,7 @@
 //! Assigns timers, effects and replies to shards when the number of shards changes.
 
 use contracts::payments::Reply;
+use domain::PaymentId;
 use group::Distribution;
 use protocol::Slot;
 
@@ -27,22 +28,9 @@ fn of_timer(timer: &Timer) -> Slot {
 
 fn of_effect(effect: &Effect) -> Slot {
     match effect {
-        Effect::CreateIntent { payment, .. }
-        | Effect::Confirm { payment, .. }
-        | Effect::Check { payment, .. }
-        | Effect::Cancel { payment, .. }
-        | Effect::FindRefunds { payment, .. }
-        | Effect::FindDisputes { payment, .. }
-        | Effect::FindCharge { payment, .. }
-        | Effect::Refund { payment, .. }
-        | Effect::MailReceipt { payment }
-        | Effect::MailVoid { payment }
-        | Effect::MailRefund { payment, .. }
-        | Effect::MailLoss { payment, .. }
-        | Effect::RefundAll { payment, .. } => payment.slot(),
         Effect::WriteRecoveryRecord { record } => record.reservation.slot(),
         Effect::ReconcileAccount { account, .. } => account.0.slot(),
-        Effect::Reconcile { .. } => Slot::default(),
+        _ => effect.payment().map(PaymentId::slot).unwrap_or_default(),
     }
 }
 

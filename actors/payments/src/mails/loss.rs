@@ -1,15 +1,15 @@
 //! The mail to a guest whose booking or payment was lost in a recovery or restore.
 
-use contracts::payments::{Command, FindingKind, GetFinding, Refusal};
+use contracts::payments::{FindingKind, GetFinding, Refusal};
 use contracts::reservations::{BookingNumber, GuestDetails};
 use domain::{Money, PaymentId, RefundId};
-use group::{EffectContext, Failure, Outcome};
+use group::{EffectContext, Failure};
 use guest_texts::text;
-use mail::Message;
 use serde_json::json;
 
-use super::{Contact, MailError, Mails, TIMEOUT, failed, marked, not_rendered, not_sent, outcome};
+use super::{Contact, Mails, TIMEOUT};
 use crate::affected_booking;
+use crate::attempt::EffectError;
 use crate::bank::Bank;
 
 impl Mails {
@@ -20,32 +20,22 @@ impl Mails {
         bank: &Bank,
         payment: PaymentId,
         refund: Option<(RefundId, Money)>,
-    ) -> Outcome<Command> {
-        outcome(self.send_loss(context, bank, payment, refund).await)
-    }
-
-    async fn send_loss(
-        &self,
-        context: &EffectContext,
-        bank: &Bank,
-        payment: PaymentId,
-        refund: Option<(RefundId, Money)>,
-    ) -> Result<(), MailError> {
-        let call = context.call(TIMEOUT).await.map_err(|why| MailError::Transient(why.to_string()))?;
+    ) -> Result<(), EffectError> {
+        let call = context.call(TIMEOUT).await?;
         let details = match context.client.call(&call, GetFinding { payment }).await {
             // The finding was closed long ago and has been deleted.
             Err(Failure::Refused(Refusal::NoSuchFinding)) => return Ok(()),
-            details => details.map_err(failed)?,
+            details => details?,
         };
         let booking = affected_booking::booking(&context.client, &call, Some(bank), &details).await;
-        let booking = booking.map_err(MailError::Transient)?;
+        let booking = booking.map_err(EffectError::Transient)?;
         let Some(booking) = booking else { return Ok(()) };
         let Some(email) = booking.guest_email else { return Ok(()) };
         let (refunded, message_id) = match refund {
-            Some((id, amount)) => (Some(amount), format!("{id}.refund@{}", self.domain)),
+            Some((id, amount)) => (Some(amount), format!("{id}.refund")),
             None => (
                 details.captured.filter(|captured| captured.amount <= details.refunded),
-                format!("{payment}.loss@{}", self.domain),
+                format!("{payment}.loss"),
             ),
         };
         let money = |money: Money| json!({"amount": money.amount, "currency": money.currency.code()});
@@ -64,15 +54,7 @@ impl Mails {
         });
         let details = GuestDetails { language: booking.guest_language, ..GuestDetails::default() };
         let contact = Contact { name: booking.guest_name, email, link: None, details };
-        let locale = contact.locale();
-        let hotel = booking.hotel_name.as_str();
-        let parts = self.templates.of_mail(locale, &data);
-        let message = Message {
-            subject: marked(locale, text!(locale, "loss-title", hotel = hotel), &data),
-            text: parts.render("loss.txt").map_err(not_rendered)?,
-            html: parts.render("loss.html").map_err(not_rendered)?,
-            ..self.message(&contact, message_id)?
-        };
-        self.mailer.send(&message).await.map_err(not_sent)
+        let subject = text!(contact.locale(), "loss-title", hotel = booking.hotel_name.as_str());
+        Ok(self.mailer.send(&self.message(&contact, "loss", subject, &data, message_id)?).await?)
     }
 }

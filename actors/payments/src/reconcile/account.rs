@@ -1,24 +1,22 @@
 //! Reconciles a hotel's own account. The pass runs in the hotel's shard, and has only the steps that read the
 //! bank.
 
-use contracts::payments::{AccountPassAdvanced, BankAccountId, Command};
+use contracts::payments::{AccountPassAdvanced, BankAccountId};
 use domain::PaymentId;
-use group::Outcome;
 
 use super::{Reconciliation, Why};
+use crate::attempt::Attempt;
 use crate::state::{ACCOUNTS, PAYMENTS, Record};
 
 impl Reconciliation<'_> {
     /// Compares the next pages of the pass `run`, unless it was abandoned.
-    pub async fn advance_account(&self, account: BankAccountId, run: u128) -> Outcome<Command> {
-        let running = match self.context.read(|view| view.get(&ACCOUNTS, &account)).await {
-            Ok(stored) => stored.and_then(|stored| stored.pass).filter(|(own, _)| *own == run),
-            Err(unavailable) => return Outcome::Retry(unavailable.to_string()),
-        };
-        let Some((_, pass)) = running else { return Outcome::Done };
+    pub async fn advance_account(&self, account: BankAccountId, run: u128) -> Attempt {
+        let stored = self.context.read(|view| view.get(&ACCOUNTS, &account)).await?;
+        let running = stored.and_then(|stored| stored.pass).filter(|(own, _)| *own == run);
+        let Some((_, pass)) = running else { return Ok(None) };
         let advanced = self.compare(pass).await;
-        let Some(pass) = advanced.pass else { return Outcome::Done };
-        Outcome::Report(AccountPassAdvanced { account, run, pass, pause_secs: advanced.pause_secs }.into())
+        let Some(pass) = advanced.pass else { return Ok(None) };
+        Ok(Some(AccountPassAdvanced { account, run, pass, pause_secs: advanced.pause_secs }.into()))
     }
 
     /// For a hotel's account, keeps only the items whose payment belongs to that account and passes `fit`.

@@ -14,14 +14,14 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use contracts::payments::{
-    AreRecorded, BeginPass, Command, GetReconciledUntil, MarkReconciled, PAGE_MAX, Pass, PassAdvanced,
-    PassEnd, PassStep, Payments, ReconciledUntil, ReconciliationHealth, Recorded, ResumeCharges,
-    reconcile_from,
+    AreRecorded, BeginPass, GetReconciledUntil, MarkReconciled, PAGE_MAX, Pass, PassAdvanced, PassEnd,
+    PassStep, Payments, ReconciledUntil, ReconciliationHealth, Recorded, ResumeCharges, reconcile_from,
 };
 use contracts::reservations::{self, Reservations};
-use group::{EffectContext, Outcome};
+use group::EffectContext;
 use protocol::{Contract, LostPeriod, Slot, Timestamp, Variant};
 
+use crate::attempt::Attempt;
 use crate::bank::Bank;
 use crate::state::RECONCILIATION;
 
@@ -56,14 +56,10 @@ pub(crate) type Why = String;
 impl Reconciliation<'_> {
     /// Compares the next pages of the pass, or begins a pass if one is due. A failure is recorded in the
     /// result, so the effect itself is not retried.
-    pub async fn advance(&self, pass: Option<Pass>) -> Outcome<Command> {
+    pub async fn advance(&self, pass: Option<Pass>) -> Attempt {
         let read = self.context.read(|view| (view.get(&RECONCILIATION, &0), view.effects_are_held()));
-        let (health, is_held) = match read.await {
-            Ok((progress, is_held)) => {
-                (progress.map(|progress| progress.health).unwrap_or_default(), is_held)
-            }
-            Err(unavailable) => return Outcome::Retry(unavailable.to_string()),
-        };
+        let (progress, is_held) = read.await?;
+        let health = progress.map(|progress| progress.health).unwrap_or_default();
         let pass = if pass.is_some() { Ok(pass) } else { self.begin_if_due(&health, is_held).await };
         let advanced = match pass {
             Ok(Some(pass)) => self.compare(pass).await,
@@ -72,7 +68,7 @@ impl Reconciliation<'_> {
             Ok(None) => PassAdvanced { pass: None, pause_secs: schedule::tick_secs(self.every), end: None },
             Err(why) => self.ended(Err(format!("beginning a pass: {why}")), false),
         };
-        Outcome::Report(advanced.into())
+        Ok(Some(advanced.into()))
     }
 
     /// Begins a pass if one is due. Checking for a rollback only queries the shards, not the bank.
