@@ -81,17 +81,14 @@ fn list_captured(view: &View<'_>, request: &ListCaptured) -> Vec<CapturedPayment
 
 /// One page of the findings that the caller may see, newest first.
 #[group::handler]
-fn list_findings_for_staff(
+fn list_findings(
     view: &View<'_>,
     caller: &Principal,
     request: &ListFindings,
 ) -> Result<Vec<Finding>, Refusal> {
-    crate::access::reads_a_hotel(caller)
-        .then(|| list_findings(view, caller, request))
-        .ok_or(Refusal::NotYourHotel)
-}
-
-fn list_findings(view: &View<'_>, caller: &Principal, request: &ListFindings) -> Vec<Finding> {
+    if !access::reads_a_hotel(caller) {
+        return Err(Refusal::NotYourHotel);
+    }
     let index = if request.open { &OPEN_FINDINGS } else { &FINDINGS_BY_TIME };
     let after = request
         .after
@@ -99,7 +96,7 @@ fn list_findings(view: &View<'_>, caller: &Principal, request: &ListFindings) ->
     let may = |finding: &Finding| access::may(caller, finding.hotel, scope::PAYMENTS_READ);
     let rows = view.scan_after(index, &(), &after, true);
     let findings = rows.filter_map(|((_, payment), ())| view.get(&FINDINGS, &payment)).filter(may);
-    findings.take(request.limit.min(PAGE_MAX + 1) as usize).collect()
+    Ok(findings.take(request.limit.min(PAGE_MAX + 1) as usize).collect())
 }
 
 /// A shard has few open findings, so they have no index by hotel.
@@ -113,8 +110,7 @@ fn list_hotel_findings(
     if !access::may(caller, hotel, scope::PAYMENTS_READ) {
         return Err(Refusal::NotYourHotel);
     }
-    let open = view.all(&OPEN_FINDINGS).filter_map(|((_, payment), ())| view.get(&FINDINGS, &payment));
-    let own = open.filter(|finding| finding.hotel == hotel && finding.kind.needs_staff());
+    let own = open_findings(view).filter(|finding| finding.hotel == hotel && finding.kind.needs_staff());
     own.map(|finding| get_finding(view, caller, GetFinding { payment: finding.payment })).collect()
 }
 
@@ -138,21 +134,24 @@ fn get_finding(view: &View<'_>, caller: &Principal, request: GetFinding) -> Resu
 /// The open findings that violate invariants across services, which only staff can resolve. A lost booking,
 /// cancellation or change is not a violation, because the money is accounted for.
 pub(crate) fn waiting_for_staff(view: &View<'_>) -> Vec<String> {
-    let findings = view.all(&OPEN_FINDINGS).filter_map(|((_, payment), ())| view.get(&FINDINGS, &payment));
     let violates =
         |finding: &Finding| matches!(finding.kind, FindingKind::PaymentMissing | FindingKind::ChargedTwice);
-    findings.filter(violates).map(|finding| sentence(&finding)).collect()
+    open_findings(view).filter(violates).map(|finding| sentence(&finding)).collect()
 }
 
 /// One line for each open finding, oldest first.
 pub(crate) fn attention(view: &View<'_>) -> Vec<String> {
-    let mut rows = view.all(&OPEN_FINDINGS).filter_map(|((_, payment), ())| view.get(&FINDINGS, &payment));
+    let mut rows = open_findings(view);
     let mut lines: Vec<_> =
         rows.by_ref().take(limits::FINDINGS_NAMED_MAX).map(|finding| sentence(&finding)).collect();
     if rows.next().is_some() {
         lines.push("more payments differ from the bank or from reservations: `GET /v1/findings`".to_owned());
     }
     lines
+}
+
+fn open_findings(view: &View<'_>) -> impl Iterator<Item = Finding> {
+    view.all(&OPEN_FINDINGS).filter_map(|((_, payment), ())| view.get(&FINDINGS, &payment))
 }
 
 fn sentence(finding: &Finding) -> String {

@@ -169,20 +169,12 @@ impl Record {
 
     /// The sum of all refunds that have not failed, in minor units.
     pub fn refunds_total(&self) -> i64 {
-        self.refunds
-            .iter()
-            .filter(|refund| refund.status != RefundStatus::Failed)
-            .map(|refund| refund.amount)
-            .sum()
+        self.refunded() + self.pending()
     }
 
     /// The sum of the refunds that succeeded, in minor units.
     pub fn refunded(&self) -> i64 {
-        self.refunds
-            .iter()
-            .filter(|refund| refund.status == RefundStatus::Succeeded)
-            .map(|refund| refund.amount)
-            .sum()
+        self.sum_of_refunds(RefundStatus::Succeeded)
     }
 
     /// The refund receipt of a refund, unless it was reversed.
@@ -193,7 +185,11 @@ impl Record {
 
     /// The sum of the refunds that are pending, in minor units.
     pub fn pending(&self) -> i64 {
-        self.refunds_total() - self.refunded()
+        self.sum_of_refunds(RefundStatus::Pending)
+    }
+
+    fn sum_of_refunds(&self, status: RefundStatus) -> i64 {
+        self.refunds.iter().filter(|refund| refund.status == status).map(|refund| refund.amount).sum()
     }
 
     /// The amount that can still be refunded, in minor units.

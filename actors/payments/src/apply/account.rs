@@ -194,17 +194,7 @@ pub(super) fn proceed(turn: &mut Turn<'_>, account: BankAccountId, run: u128, pa
 /// Saves an account with a new pass, replacing any running one.
 fn begin_pass(turn: &mut Turn<'_>, id: BankAccountId, account: Account, pause_secs: i64) {
     let run = turn.fresh_random();
-    let until = turn.now();
-    let pass = Pass {
-        from: account.compared_until.min(until),
-        until,
-        step: PassStep::Intents { after: None },
-        again: false,
-        catches_up: account.is_set_back,
-        attempts: 0,
-        failed: Vec::new(),
-        is_before_take_over: false,
-    };
+    let pass = Pass::new(account.compared_until.min(turn.now()), turn.now(), account.is_set_back);
     save(turn, &id, Account { pass: Some((run, pass)), ..account });
     proceed(turn, id, run, pause_secs);
 }

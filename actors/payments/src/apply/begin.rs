@@ -1,7 +1,6 @@
 //! Begins a payment that reservations has opened.
 
 use contracts::payments::{BeginPayment, CheckOpenPayment, Tender};
-use contracts::reservations::PaymentFailed;
 
 use super::{account, fail, moved_credit, pass, save, saved_card, succeed};
 use crate::state::{OPEN, PAYMENTS, Record, Stage, TimelineEvent};
@@ -93,6 +92,6 @@ pub(super) fn check_open(turn: &mut Turn<'_>, check: CheckOpenPayment) {
         None => true,
     };
     if has_failed {
-        turn.emit(reservation.0, PaymentFailed { reservation, payment, needs_authentication: false });
+        fail::report(turn, reservation, payment);
     }
 }

@@ -2,6 +2,7 @@
 
 use contracts::payments::{GuestReturned, Refusal};
 use domain::PaymentId;
+use protocol::Timestamp;
 
 use super::save;
 use crate::state::{PAYMENTS, Record, Stage};
@@ -41,9 +42,14 @@ pub(super) fn is_useful(stage: Stage) -> bool {
 
 /// Schedules the next retrieval, with exponential backoff.
 pub(super) fn schedule(turn: &mut Turn<'_>, record: &mut Record) {
-    let pause = limits::RECHECK_SECS << record.rechecks.min(16);
-    record.rechecks += 1;
-    turn.schedule(turn.now().plus_secs(pause.min(limits::RECHECK_SECS_MAX)), Timer::Recheck(record.id));
+    turn.schedule(next_at(turn, &mut record.rechecks), Timer::Recheck(record.id));
+}
+
+/// The time of the retrieval that follows so many `rechecks`. It is counted.
+pub(super) fn next_at(turn: &Turn<'_>, rechecks: &mut u32) -> Timestamp {
+    let pause = limits::RECHECK_SECS << (*rechecks).min(16);
+    *rechecks += 1;
+    turn.now().plus_secs(pause.min(limits::RECHECK_SECS_MAX))
 }
 
 /// Retrieves the intent, or repeats the cancellation if the payment is being cancelled. If a retrieval is

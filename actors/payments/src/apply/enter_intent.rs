@@ -1,40 +1,21 @@
 //! Restores a payment from its intent at the bank, after this group has lost log entries.
 
-use contracts::payments::{EnterIntent, EnterSavedCard, Failure, FindingKind, IntentState};
-use contracts::reservations::PaymentFailed;
+use contracts::payments::{EnterIntent, EnterSavedCard, Failure, FindingKind, IntentSnapshot, IntentState};
 
-use super::{check, finding, intent_reported, lost_booking, save, succeed, unmatched};
+use super::{check, fail, finding, intent_reported, lost_booking, save, succeed, unmatched};
 use crate::state::{BANK, FINDINGS, PAYMENTS, Record, Stage, TimelineEvent};
 use crate::{Effect, Turn};
 
 #[group::handler]
 fn enter_intent(turn: &mut Turn<'_>, request: EnterIntent) {
-    if !super::account::may_enter(turn, &request) {
+    if !may_enter(turn, &request) {
         return;
     }
-    let EnterIntent {
-        payment,
-        reservation,
-        intent,
-        mode,
-        payable,
-        created_at,
-        hotel,
-        address,
-        account,
-        booked,
-    } = request;
-    // The bank mode has changed since the intent was read.
-    if turn.get(&BANK, &0).is_some_and(|bank| bank != mode) {
-        return;
-    }
+    let EnterIntent { payment, reservation, ref intent, .. } = request;
     let is_charged = intent.state == IntentState::Succeeded;
     let awaits_guest = matches!(intent.state, IntentState::RequiresAction { .. });
     let mut record = match turn.get(&PAYMENTS, &payment) {
-        None => {
-            let owner = payable.as_ref().map(|payable| payable.owner.clone()).unwrap_or_default();
-            Record::new(payment, reservation, owner, created_at)
-        }
+        None => new_record(&request),
         // The intent is known, but its success may have been missed.
         Some(record) if record.intent.as_ref() == Some(&intent.intent) => {
             if is_charged && check::is_useful(record.stage) {
@@ -53,18 +34,10 @@ fn enter_intent(turn: &mut Turn<'_>, request: EnterIntent) {
         // The payment failed before its intent was recorded.
         Some(record) => record,
     };
-    let id = intent.intent.clone();
-    record.intent = Some(id.clone());
-    (record.mode, record.account) = (Some(mode), account);
-    record.payable = record.payable.or(payable);
-    record.hotel_at_bank = hotel;
-    record.address_at_bank = address;
-    record.rooms_at_bank = booked;
+    let intent = restore(turn, &mut record, request);
     // The payment counts as failed until the bank reports another outcome.
     record.stage = Stage::Failed;
     record.failure = Some(Failure { code: "bank_unavailable".to_owned() });
-    record.record(turn.now(), TimelineEvent::EnteredAgain);
-    turn.put(&BANK, &0, &mode);
     if is_charged {
         let amount =
             record.amount().filter(|amount| intent_reported::matches_payment(&record, *amount, &intent));
@@ -80,50 +53,54 @@ fn enter_intent(turn: &mut Turn<'_>, request: EnterIntent) {
     } else {
         // Nobody is waiting for this payment any more, so let the guest use another card.
         save(turn, &record);
-        turn.emit(reservation.0, PaymentFailed { reservation, payment, needs_authentication: false });
-        turn.effect(payment.0, &Effect::Cancel { payment, intent: id });
+        fail::report(turn, reservation, payment);
+        turn.effect(payment.0, &Effect::Cancel { payment, intent: intent.intent });
     }
 }
 
 /// Restores a saved card. If only the payment was lost, the card stays usable. If the booking was lost, it is
 /// reported to staff, as for a paid booking.
 #[group::handler]
-fn enter_saved_card(turn: &mut Turn<'_>, request: EnterSavedCard) {
-    if !super::account::may_enter(turn, &request.found) {
+fn enter_saved_card(turn: &mut Turn<'_>, EnterSavedCard { found: request, is_booking_lost }: EnterSavedCard) {
+    let payment = request.payment;
+    let stored = turn.get(&PAYMENTS, &payment);
+    let is_in_progress = stored.as_ref().is_some_and(|record| record.stage.is_open());
+    if is_in_progress || !may_enter(turn, &request) {
         return;
     }
-    let EnterIntent {
-        payment,
-        reservation,
-        intent,
-        mode,
-        payable,
-        created_at,
-        hotel,
-        address,
-        account,
-        booked,
-    } = request.found;
-    let owner = payable.as_ref().map(|payable| payable.owner.clone()).unwrap_or_default();
-    let mut record =
-        turn.get(&PAYMENTS, &payment).unwrap_or_else(|| Record::new(payment, reservation, owner, created_at));
-    let is_in_progress = record.stage.is_open() && turn.has(&PAYMENTS, &payment);
-    if is_in_progress || turn.get(&BANK, &0).is_some_and(|bank| bank != mode) {
-        return;
-    }
-    if record.stage != Stage::CardSaved && record.intent.as_ref() != Some(&intent.intent) {
-        (record.intent, record.card, record.method) = (Some(intent.intent), intent.card, intent.method);
-        (record.stage, record.failure, record.succeeded_at) = (Stage::CardSaved, None, Some(created_at));
-        (record.mode, record.hotel_at_bank, record.address_at_bank) = (Some(mode), hotel, address);
-        record.account = account;
-        record.rooms_at_bank = booked;
-        record.payable = record.payable.or(payable);
-        record.record(turn.now(), TimelineEvent::EnteredAgain);
-        turn.put(&BANK, &0, &mode);
+    let mut record = stored.unwrap_or_else(|| new_record(&request));
+    if record.stage != Stage::CardSaved && record.intent.as_ref() != Some(&request.intent.intent) {
+        (record.stage, record.failure, record.succeeded_at) =
+            (Stage::CardSaved, None, Some(request.created_at));
+        let intent = restore(turn, &mut record, request);
+        (record.card, record.method) = (intent.card, intent.method);
         save(turn, &record);
     }
-    if request.is_booking_lost && !turn.has(&FINDINGS, &payment) {
+    if is_booking_lost && !turn.has(&FINDINGS, &payment) {
         finding::found(turn, &record, FindingKind::BookingLost);
         lost_booking::hold_rooms(turn, record.reservation);
     }
+}
+
+/// The bank mode may have changed since the intent was read.
+fn may_enter(turn: &Turn<'_>, request: &EnterIntent) -> bool {
+    super::account::may_enter(turn, request) && turn.get(&BANK, &0).is_none_or(|bank| bank == request.mode)
+}
+
+fn new_record(request: &EnterIntent) -> Record {
+    let owner = request.payable.as_ref().map(|payable| payable.owner.clone()).unwrap_or_default();
+    Record::new(request.payment, request.reservation, owner, request.created_at)
+}
+
+/// Gives the payment its intent and the details from the bank. The caller sets its stage and saves it.
+fn restore(turn: &mut Turn<'_>, record: &mut Record, request: EnterIntent) -> IntentSnapshot {
+    record.intent = Some(request.intent.intent.clone());
+    (record.mode, record.account) = (Some(request.mode), request.account);
+    record.payable = record.payable.take().or(request.payable);
+    record.hotel_at_bank = request.hotel;
+    record.address_at_bank = request.address;
+    record.rooms_at_bank = request.booked;
+    record.record(turn.now(), TimelineEvent::EnteredAgain);
+    turn.put(&BANK, &0, &request.mode);
+    request.intent
 }

@@ -4,7 +4,7 @@ use contracts::events::{
     Change, EventObject, EventType, PaymentChange, Publish, RecordSecurityEntry, RefundChange, SecurityKind,
 };
 use contracts::payments::{Dispute, DisputeStatus, PaymentStatus, RefundStatus};
-use domain::{RefundId, ReservationId};
+use domain::RefundId;
 
 use crate::Turn;
 use crate::state::{PAYMENTS, Record, RefundRow};
@@ -20,20 +20,17 @@ pub(super) fn publish(turn: &mut Turn<'_>, record: &Record) {
         let mut known = before.iter().flat_map(|before| &before.refunds);
         known.find(|known| known.id == refund.id).map(|known| known.status)
     };
-    let reservation = record.reservation;
     let disputes = before.as_ref().map_or(&[][..], |before| before.disputes.as_slice());
     let of_disputes = record.disputes.iter().enumerate();
     let of_disputes = of_disputes.flat_map(|(index, now)| dispute_events(disputes.get(index), now));
     let kinds = payment_events(before.as_ref(), record).into_iter().chain(of_disputes).flatten();
-    let mut changes: Vec<Change> = kinds.map(|kind| of_payment(kind, record, reservation)).collect();
+    let mut changes: Vec<Change> = kinds.map(|kind| of_payment(kind, record)).collect();
     for refund in &record.refunds {
         if refund_before(refund).is_none() {
             audit(turn, SecurityKind::RefundCreated, record, refund.id);
         }
         let kinds = refund_events(refund_before(refund), refund.status);
-        changes.extend(
-            kinds.into_iter().flatten().filter_map(|kind| of_refund(kind, record, refund, reservation)),
-        );
+        changes.extend(kinds.into_iter().flatten().filter_map(|kind| of_refund(kind, record, refund)));
     }
     if !changes.is_empty() {
         // A payment gets its mode when it reaches the bank.
@@ -90,12 +87,12 @@ fn refund_events(before: Option<RefundStatus>, now: RefundStatus) -> [Option<Eve
     [created, settled]
 }
 
-fn of_payment(kind: EventType, record: &Record, reservation: ReservationId) -> Change {
+fn of_payment(kind: EventType, record: &Record) -> Change {
     let payment = PaymentChange {
         id: record.id,
         version: record.version,
         status: record.status(),
-        reservation,
+        reservation: record.reservation,
         hotel: record.hotel(),
         amount: if record.unmatched { record.captured_amount() } else { record.amount() },
         refunded: record.refunded(),
@@ -109,18 +106,13 @@ fn of_payment(kind: EventType, record: &Record, reservation: ReservationId) -> C
     Change { kind, object: EventObject::Payment(Box::new(payment)) }
 }
 
-fn of_refund(
-    kind: EventType,
-    record: &Record,
-    refund: &RefundRow,
-    reservation: ReservationId,
-) -> Option<Change> {
+fn of_refund(kind: EventType, record: &Record, refund: &RefundRow) -> Option<Change> {
     let refund = RefundChange {
         id: refund.id,
         status: refund.status,
         amount: domain::Money::new(refund.amount, record.currency()?),
         payment: record.id,
-        reservation,
+        reservation: record.reservation,
         hotel: record.hotel(),
         owners: owners(record),
         created_at: refund.created_at,

@@ -2,6 +2,7 @@
 
 use contracts::payments::Failure;
 use contracts::reservations::PaymentFailed;
+use domain::{PaymentId, ReservationId};
 
 use super::save;
 use crate::Turn;
@@ -21,4 +22,9 @@ pub(super) fn fail(turn: &mut Turn<'_>, mut record: Record, code: &str) {
     save(turn, &record);
     let needs_authentication = record.is_off_session && code == "authentication_required";
     turn.emit(reservation.0, PaymentFailed { reservation, payment, needs_authentication });
+}
+
+/// Tells `reservations` that a payment will not succeed, and that authentication would not change that.
+pub(super) fn report(turn: &mut Turn<'_>, reservation: ReservationId, payment: PaymentId) {
+    turn.emit(reservation.0, PaymentFailed { reservation, payment, needs_authentication: false });
 }

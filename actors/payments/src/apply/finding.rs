@@ -194,7 +194,6 @@ fn put(
     hotel: Option<HotelId>,
     kind: FindingKind,
 ) {
-    let found_at = turn.now();
     let mut guest_affected = kind.affects_guest();
     let mut mailed_at = None;
     if let Some(before) = turn.get(&FINDINGS, &payment) {
@@ -205,18 +204,15 @@ fn put(
         // An earlier email told the guest that the booking stands, so a lost booking needs a new one.
         mailed_at = before.mailed_at.filter(|_| kind != FindingKind::BookingLost);
     }
-    let outcome = None;
-    let ended_at = None;
-    let note = None;
     let finding = Finding {
         payment,
         reservation,
         hotel,
         kind,
-        found_at,
-        outcome,
-        ended_at,
-        note,
+        found_at: turn.now(),
+        outcome: None,
+        ended_at: None,
+        note: None,
         guest_affected,
         mailed_at,
     };

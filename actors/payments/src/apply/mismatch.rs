@@ -2,10 +2,9 @@
 //! are alerted, and the reservation can be paid again.
 
 use contracts::payments::{Failure, IntentSnapshot, RefundReason};
-use contracts::reservations::PaymentFailed;
 use domain::{Money, RefundId};
 
-use super::refund;
+use super::{fail, refund};
 use crate::Turn;
 use crate::state::{Record, Stage, TimelineEvent};
 
@@ -27,7 +26,7 @@ pub(super) fn refund_all(turn: &mut Turn<'_>, mut record: Record, expected: Mone
     record.mismatch = Some(captured);
     record.record(now, TimelineEvent::Mismatched { amount: captured });
     if was_open {
-        turn.emit(reservation.0, PaymentFailed { reservation, payment, needs_authentication: false });
+        fail::report(turn, reservation, payment);
     }
     let id = RefundId(turn.fresh_id(payment.slot()));
     refund::begin(turn, record, id, captured.amount, RefundReason::BankMismatch);

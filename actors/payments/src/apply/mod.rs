@@ -31,11 +31,11 @@ mod succeed;
 mod unmatched;
 mod void;
 
-use contracts::payments::{BankReport, BankReported, RefundReason, Refusal};
-use domain::PaymentId;
+use contracts::payments::{BankReport, BankReported, Refusal};
+use domain::{PaymentId, ReservationId};
 use protocol::{Urgency, codec};
 
-use crate::state::{PAYMENTS, Record};
+use crate::state::{OF_RESERVATION, PAYMENTS, Record};
 use crate::{Timer, Turn};
 
 #[group::handler]
@@ -93,6 +93,12 @@ fn save(turn: &mut Turn<'_>, record: &Record) {
     turn.put(&PAYMENTS, &record.id, &stored);
 }
 
+/// The payments of a reservation, in the order of their creation.
+fn records_of(turn: &Turn<'_>, reservation: ReservationId) -> impl Iterator<Item = Record> {
+    let ids = turn.scan(&OF_RESERVATION, &reservation, usize::MAX);
+    ids.into_iter().filter_map(move |((_, id), ())| turn.get(&PAYMENTS, &id))
+}
+
 /// Stores the text of the document that was just issued: the payment's last refund receipt, or else its receipt.
 fn store_text(turn: &mut Turn<'_>, record: &Record) {
     let nth = record.refund_receipts.len() as u32;
@@ -105,24 +111,6 @@ fn store_text(turn: &mut Turn<'_>, record: &Record) {
 /// The ordering key of mails. It differs from that of bank effects, so that an unavailable mail server does not delay them.
 fn mail_key(payment: PaymentId) -> u128 {
     codec::hash128(&[b"mail", &payment.0.to_be_bytes()])
-}
-
-/// The ordering key of a refund: refunds do not wait for each other.
-fn refund_key(refund: domain::RefundId) -> u128 {
-    refund.0
-}
-
-/// Whether a reason is within its length limit.
-fn within_bounds(reason: &RefundReason) -> bool {
-    match reason {
-        RefundReason::Cancelled
-        | RefundReason::TooLate
-        | RefundReason::BankMismatch
-        | RefundReason::BookingLost
-        | RefundReason::Changed
-        | RefundReason::AtBank => true,
-        RefundReason::Requested(words) => words.chars().count() <= crate::limits::REASON_CHARS_MAX,
-    }
 }
 
 /// Refuses a request that is based on another version of the payment.

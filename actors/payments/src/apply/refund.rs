@@ -10,8 +10,8 @@ use contracts::scope;
 use domain::text::is_blank;
 use domain::{Money, PaymentId, RefundId};
 
-use super::{at_hotel, bank_mode, refund_key, refund_receipt, require_version, save, within_bounds};
-use crate::state::{OF_RESERVATION, PAYMENTS, Record, RefundRow, Stage, TimelineEvent};
+use super::{at_hotel, bank_mode, records_of, refund_receipt, require_version, save};
+use crate::state::{PAYMENTS, Record, RefundRow, Stage, TimelineEvent};
 use crate::{Effect, Turn, access, limits};
 
 /// Refunds enough for the guest to have received `amount` in total. Succeeded and pending refunds count
@@ -88,9 +88,8 @@ fn check_refund(turn: &Turn<'_>, request: CheckRefund) -> Result<Refundable, Ref
 
 /// See [`Refundable::others`].
 fn others_left(turn: &Turn<'_>, record: &Record) -> Vec<(PaymentId, i64)> {
-    let all = turn.scan(&OF_RESERVATION, &record.reservation, usize::MAX);
-    let all = all.into_iter().filter_map(|((_, id), ())| turn.get(&PAYMENTS, &id));
-    let others = all.filter(|other| other.id != record.id && other.is_booked());
+    let others =
+        records_of(turn, record.reservation).filter(|other| other.id != record.id && other.is_booked());
     others.map(|other| (other.id, other.left())).collect()
 }
 
@@ -108,11 +107,11 @@ fn request_refund(turn: &mut Turn<'_>, request: RequestRefund) -> Result<RefundI
     let version = expect.as_ref().map(|seen| seen.version);
     let (record, amount) = refundable(turn, CheckRefund { payment, amount, method, expect: version })?;
     check_unchanged(turn, &record, expect.as_ref())?;
-    let reason = RefundReason::Requested(reason);
-    if !within_bounds(&reason) {
+    if reason.chars().count() > limits::REASON_CHARS_MAX {
         return Err(Refusal::Invalid(InvalidField::Reason { chars_max: limits::REASON_CHARS_MAX as u32 }));
     }
     // No writes above this line, no refusals below it.
+    let reason = RefundReason::Requested(reason);
     let id = RefundId(turn.fresh_id(payment.slot()));
     let changed = if record.is_refunded_by_hotel() {
         // Moved credit only leaves by its own method if it moves again.
@@ -281,7 +280,8 @@ pub(super) fn request_at_bank(turn: &mut Turn<'_>, record: &Record, id: RefundId
     } else {
         Effect::Refund { payment, refund: id, intent, amount: Money::new(refund.amount, currency) }
     };
-    turn.effect(refund_key(id), &effect);
+    // Each refund has an ordering key of its own, so that refunds do not wait for each other.
+    turn.effect(id.0, &effect);
 }
 
 /// The caller, for [`RefundChanged::by`]. Services and timers pay nothing out.
@@ -333,8 +333,6 @@ fn check_undisputed(record: &Record) -> Result<(), Refusal> {
 }
 
 fn check_count(record: &Record) -> Result<(), Refusal> {
-    if record.refunds.len() < limits::STAFF_REFUNDS_MAX {
-        return Ok(());
-    }
-    Err(Refusal::Invalid(InvalidField::TooManyRefunds { max: limits::STAFF_REFUNDS_MAX as u32 }))
+    let too_many = InvalidField::TooManyRefunds { max: limits::STAFF_REFUNDS_MAX as u32 };
+    (record.refunds.len() < limits::STAFF_REFUNDS_MAX).ok_or(Refusal::Invalid(too_many))
 }

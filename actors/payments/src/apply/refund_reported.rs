@@ -4,7 +4,7 @@
 use contracts::payments::{RefundReason, RefundStatus};
 use domain::{Money, PaymentId, RefundId};
 
-use super::{mail_key, refund, refund_receipt, save};
+use super::{check, mail_key, refund, refund_receipt, save};
 use crate::state::{PAYMENTS, Record, TimelineEvent};
 use crate::{Effect, Timer};
 use crate::{Turn, limits};
@@ -20,12 +20,7 @@ pub(super) fn refund_reported(turn: &mut Turn<'_>, mut record: Record, id: Refun
     if refund.status == status || refund.status == RefundStatus::Failed || refund.settled_otherwise.is_some()
     {
         if status == RefundStatus::Pending && refund.status == RefundStatus::Pending {
-            let pause = limits::RECHECK_SECS << refund.rechecks.min(16);
-            refund.rechecks += 1;
-            turn.schedule(
-                now.plus_secs(pause.min(limits::RECHECK_SECS_MAX)),
-                Timer::RecheckRefund(payment, id),
-            );
+            turn.schedule(check::next_at(turn, &mut refund.rechecks), Timer::RecheckRefund(payment, id));
             save(turn, &record);
         }
         return;

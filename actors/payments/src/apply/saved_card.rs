@@ -1,6 +1,6 @@
 //! Reports saved cards to `reservations`, and charges them later.
 
-use contracts::reservations::{CardSaved, ChargePostponed, PaymentFailed, SavedCard};
+use contracts::reservations::{CardSaved, ChargePostponed, SavedCard};
 use domain::PaymentId;
 
 use super::{fail, pass, save, unmatched};
@@ -74,7 +74,7 @@ pub(super) fn charge(
     let Some(Record { card: Some(card), owner, method, account, .. }) =
         saved.filter(|_| !turn.has(&OPEN, &reservation) && !unmatched::has_money(turn, reservation))
     else {
-        turn.emit(reservation.0, PaymentFailed { reservation, payment, needs_authentication: false });
+        fail::report(turn, reservation, payment);
         return None;
     };
     Some(Record {

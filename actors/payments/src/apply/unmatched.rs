@@ -2,12 +2,11 @@
 //! arrive, so staff decide: they book the stay again, refund the payment, or resolve the finding.
 
 use contracts::payments::{FindingKind, FindingOutcome, IntentSnapshot, PaymentUnmatched};
-use contracts::reservations::PaymentFailed;
 use domain::{Currency, Money, ReservationId};
 
-use super::{finding, lost_booking, save};
+use super::{fail, finding, lost_booking, records_of, save};
 use crate::Turn;
-use crate::state::{FINDINGS, OF_RESERVATION, PAYMENTS, Record, Stage, TimelineEvent};
+use crate::state::{FINDINGS, PAYMENTS, Record, Stage, TimelineEvent};
 
 /// From reservations.
 #[group::handler]
@@ -31,19 +30,14 @@ pub(super) fn captured(turn: &mut Turn<'_>, mut record: Record, intent: &IntentS
     record.captured = intent.received;
     record.mismatch = Some(Money::new(intent.received, currency));
     // If a reservation is still waiting for this payment, let it be paid again.
-    turn.emit(
-        record.reservation.0,
-        PaymentFailed { reservation: record.reservation, payment: record.id, needs_authentication: false },
-    );
+    fail::report(turn, record.reservation, record.id);
     leave_to_staff(turn, record);
 }
 
 /// Whether the guest has made a payment that the reservation does not include. Charging the saved card could
 /// then collect the amount twice.
 pub(super) fn has_money(turn: &Turn<'_>, reservation: ReservationId) -> bool {
-    let ids = turn.scan(&OF_RESERVATION, &reservation, usize::MAX);
-    let mut records = ids.iter().filter_map(|((_, id), ())| turn.get(&PAYMENTS, id));
-    records.any(|record| record.unmatched && record.left() > 0)
+    records_of(turn, reservation).any(|record| record.unmatched && record.left() > 0)
 }
 
 /// Closes the finding of an unmatched payment once refunds cover all of it. A failed refund is listed for

@@ -106,16 +106,7 @@ impl Reconciliation<'_> {
                 self.call(reservations::ReportLoss { slot, period }).await?;
             }
         }
-        Ok(Some(Pass {
-            from,
-            until,
-            step: PassStep::Intents { after: None },
-            again: false,
-            catches_up,
-            attempts: 0,
-            failed: Vec::new(),
-            is_before_take_over,
-        }))
+        Ok(Some(Pass { is_before_take_over, ..Pass::new(from, until, catches_up) }))
     }
 
     async fn progress_of_shards(&self) -> Result<Vec<ReconciledUntil>, Why> {

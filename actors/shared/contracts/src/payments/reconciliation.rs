@@ -125,6 +125,22 @@ pub struct Pass {
     pub is_before_take_over: bool,
 }
 
+impl Pass {
+    /// A pass before its first page.
+    pub const fn new(from: Timestamp, until: Timestamp, catches_up: bool) -> Self {
+        Self {
+            from,
+            until,
+            step: PassStep::Intents { after: None },
+            again: false,
+            catches_up,
+            attempts: 0,
+            failed: Vec::new(),
+            is_before_take_over: false,
+        }
+    }
+}
+
 /// The next page of a [`Pass`]. `after` is the last object of the page before it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PassStep {
