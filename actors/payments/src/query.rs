@@ -16,6 +16,7 @@ use contracts::{hotels_of, scope};
 use domain::{HotelId, PaymentId};
 use group::{View, merged};
 use protocol::{Principal, Timestamp};
+use strum::VariantArray;
 
 use crate::access;
 use crate::receipt;
@@ -118,7 +119,7 @@ fn list_payments(
         let ranges = match (updated_since, status) {
             (Some(_), _) => vec![CHANGED],
             (None, Some(status)) => vec![status as u8],
-            (None, None) => PaymentStatus::ALL.map(|status| status as u8).to_vec(),
+            (None, None) => PaymentStatus::VARIANTS.iter().map(|status| *status as u8).collect(),
         };
         let since = updated_since.unwrap_or(Timestamp(i64::MIN));
         let mut lists = Vec::new();

@@ -42,20 +42,8 @@ pub(crate) fn data(record: &Record) -> Option<Value> {
     let paid_in = record.currency()?;
     let paid_in = paid_in.code();
     let currency = payable.amount.currency.code();
-    let rooms = payable.rooms_text();
-    Some(json!({
+    let own = json!({
         "number": record.receipt.map(receipt_number),
-        "language": guest_texts::locale(&payable.guest_language).tag(),
-        "invoice": invoice_address(record, payable),
-        "hotel": hotel(payable),
-        "guest_name": payable.guest_name,
-        "of_other_guest": record.is_of_other_guest(),
-        "booking": {
-            "number": BookingNumber::from(record.reservation).to_string(),
-            "room": format!("{rooms}, {}", payable.plan_name),
-            "check_in": payable.check_in.to_string(),
-            "check_out": payable.check_out.to_string(),
-        },
         "remaining": (payable.remaining > 0).then(|| json!({"amount": payable.remaining, "currency": currency})),
         "paid": {
             "amount": record.captured,
@@ -65,10 +53,27 @@ pub(crate) fn data(record: &Record) -> Option<Value> {
             "at": instant(paid_at),
             "value_date": record.value_date.map(|date| date.to_string()),
         },
-        "test": record.mode.is_none_or(BankMode::is_test),
         "issued_at": instant(paid_at),
-        "time_zone": payable.time_zone,
-    }))
+    });
+    Some(with_booking(own, record, payable))
+}
+
+/// Adds the members that a receipt and a refund receipt share.
+pub(crate) fn with_booking(mut data: Value, record: &Record, payable: &Payable) -> Value {
+    data["language"] = guest_texts::locale(&payable.guest_language).tag().into();
+    data["invoice"] = invoice_address(record, payable).into();
+    data["hotel"] = hotel(payable);
+    data["guest_name"] = payable.guest_name.as_str().into();
+    data["of_other_guest"] = record.is_of_other_guest().into();
+    data["booking"] = json!({
+        "number": BookingNumber::from(record.reservation).to_string(),
+        "room": format!("{}, {}", payable.rooms_text(), payable.plan_name),
+        "check_in": payable.check_in.to_string(),
+        "check_out": payable.check_out.to_string(),
+    });
+    data["test"] = record.mode.is_none_or(BankMode::is_test).into();
+    data["time_zone"] = payable.time_zone.as_str().into();
+    data
 }
 
 /// RFC 3339, in UTC.
@@ -108,7 +113,7 @@ pub(crate) fn reason_text(reason: &RefundReason) -> String {
 }
 
 /// The hotel's details for documents.
-pub(crate) fn hotel(payable: &Payable) -> Value {
+fn hotel(payable: &Payable) -> Value {
     json!({
         "vat_id": payable.hotel_vat_id.as_deref().unwrap_or_default(),
         "is_vat_id": payable.hotel_vat_id.as_deref().is_some_and(guest_texts::is_vat_id),
@@ -120,7 +125,7 @@ pub(crate) fn hotel(payable: &Payable) -> Value {
 }
 
 /// The recipient of a receipt. The address is the booker's, so another guest's receipt has none.
-pub(crate) fn invoice_address(record: &Record, payable: &Payable) -> Option<Value> {
+fn invoice_address(record: &Record, payable: &Payable) -> Option<Value> {
     let invoice = payable.invoice_address.as_ref().filter(|_| !record.is_of_other_guest())?;
     let address = invoice.address.split('\n').map(str::trim).filter(|line| !line.is_empty());
     Some(json!({

@@ -1,18 +1,17 @@
 //! The data of a refund receipt, for the PDF document. It states no tax.
 
-use contracts::payments::{BankMode, Receipt, Refusal};
-use contracts::reservations::BookingNumber;
+use contracts::payments::{Receipt, Refusal};
 use group::View;
 use serde_json::{Value, json};
 
-use crate::receipt::{hotel, instant, invoice_address, method_key, reason_key, reason_text, stored_text};
+use crate::receipt::{instant, method_key, reason_key, reason_text, stored_text, with_booking};
 use crate::state::{Record, RefundReceiptRow, receipt_number, refund_receipt_number};
 
 /// The refund receipt with this number.
 pub(crate) fn refund_receipt(view: &View<'_>, record: &Record, number: &str) -> Result<Receipt, Refusal> {
-    let found =
+    let numbered =
         (1..).zip(&record.refund_receipts).find(|(_, note)| refund_receipt_number(note.number) == number);
-    let (nth, note) = found.ok_or(Refusal::NoSuchRefundReceipt)?;
+    let (nth, note) = numbered.ok_or(Refusal::NoSuchRefundReceipt)?;
     let (Some(data), Some(payable)) = (data(record, note), &record.payable) else {
         return Err(Refusal::NoReceipt);
     };
@@ -31,28 +30,16 @@ pub(crate) fn data(record: &Record, note: &RefundReceiptRow) -> Option<Value> {
     let paid_out = refund.and_then(|refund| refund.settled_with);
     let method = paid_out.map(|method| method.label().to_owned()).or_else(|| record.method_name());
     let currency = payable.amount.currency.code();
-    Some(json!({
+    let own = json!({
         "number": refund_receipt_number(note.number),
-        "language": guest_texts::locale(&payable.guest_language).tag(),
-        "invoice": invoice_address(record, payable),
         "receipt": {"number": receipt_number(receipt), "issued_at": instant(paid_at)},
         "reverses": note.reverses.map(refund_receipt_number).unwrap_or_default(),
-        "hotel": hotel(payable),
-        "guest_name": payable.guest_name,
-        "of_other_guest": record.is_of_other_guest(),
-        "booking": {
-            "number": BookingNumber::from(record.reservation).to_string(),
-            "room": format!("{}, {}", payable.rooms_text(), payable.plan_name),
-            "check_in": payable.check_in.to_string(),
-            "check_out": payable.check_out.to_string(),
-        },
         "reason": refund.map(|refund| reason_text(&refund.reason)).unwrap_or_default(),
         "reason_key": refund.map(|refund| reason_key(&refund.reason)).unwrap_or_default(),
         "credit": {"amount": note.amount, "currency": currency},
         "method": method.unwrap_or_else(|| "Card".to_owned()),
         "method_key": paid_out.map_or_else(|| method_key(record), |method| method.message().unwrap_or_default()),
-        "test": record.mode.is_none_or(BankMode::is_test),
         "issued_at": instant(note.issued_at),
-        "time_zone": payable.time_zone,
-    }))
+    });
+    Some(with_booking(own, record, payable))
 }

@@ -72,6 +72,7 @@ pub struct ApiSettings {
 }
 
 /// The operations.
+#[derive(Clone)]
 pub struct Api {
     client: Client,
     settings: ApiSettings,
@@ -82,13 +83,11 @@ pub fn api(
     client: Client,
     settings: ApiSettings,
 ) -> (Api, DocumentsApi, VoidApi, FindingsApi, CardFormApi, AccountApi) {
-    let findings = FindingsApi { client: client.clone(), settings: settings.clone() };
-    let plain = || Api { client: client.clone(), settings: settings.clone() };
-    let card_form = CardFormApi(plain());
-    let account = AccountApi(plain());
-    let void = VoidApi(plain());
-    let documents = DocumentsApi(plain());
-    (Api { client, settings }, documents, void, findings, card_form, account)
+    let api = Api { client, settings };
+    let documents = DocumentsApi(api.clone());
+    let void = VoidApi(api.clone());
+    let findings = FindingsApi(api.clone());
+    (api.clone(), documents, void, findings, CardFormApi(api.clone()), AccountApi(api))
 }
 
 #[derive(Tags)]
@@ -150,7 +149,7 @@ impl Api {
                         && status.is_none_or(|status| payment.status == status)
                         && (!needs_attention || !payment.attention.is_empty())
                         && updated_since.is_none_or(|since| payment.changed_at >= since)
-                        && after.is_none_or(|after| position(payment) < after)
+                        && after.is_none_or(|after| payment.position() < after)
                 });
                 found
             }
@@ -170,8 +169,8 @@ impl Api {
                 pages.replies.into_iter().flatten().collect()
             }
         };
-        found.sort_by_key(|payment| std::cmp::Reverse(position(payment)));
-        let page = cursors.page(found, limit.0, &filters, position);
+        found.sort_by_key(|payment| std::cmp::Reverse(payment.position()));
+        let page = cursors.page(found, limit.0, &filters, payments::Payment::position);
         Ok(Json(Page { unreachable, ..page.map(Payment::from) }))
     }
 
@@ -338,8 +337,7 @@ impl Api {
         };
         let call = caller.call();
         use_cases::payments::settle_refund(&self.client, &call, request).await.map_err(not_made)?;
-        let payment = self.call(&call, GetPayment { payment }).await?;
-        Ok(WithETag::new(payment.version, payment.into()))
+        self.payment(&call, payment).await
     }
 
     /// Decide an imported dispute
@@ -362,8 +360,7 @@ impl Api {
             return Err(ApiError::not_found("The payment has no dispute."));
         }
         self.call(&call, payments::DecideDispute { payment, is_won, expect }).await?;
-        let payment = self.call(&call, GetPayment { payment }).await?;
-        Ok(WithETag::new(payment.version, payment.into()))
+        self.payment(&call, payment).await
     }
 
     /// Receive a bank event
@@ -396,6 +393,11 @@ impl Api {
         self.client.call(call, request).await.map_err(failed)
     }
 
+    async fn payment(&self, call: &Call, payment: PaymentId) -> Result<WithETag<Payment>, ApiError> {
+        let payment = self.call(call, GetPayment { payment }).await?;
+        Ok(WithETag::new(payment.version, payment.into()))
+    }
+
     async fn own_token(&self) -> Result<Arc<str>, ApiError> {
         let token = self.settings.credentials.service_token("payments", None).await;
         token.map_err(|unavailable| ApiError::unavailable(unavailable.retry_after_secs))
@@ -414,10 +416,6 @@ fn verified_event(
         Signature::Stale => Err(ApiError::new(&contracts::payments::problems::STALE_SIGNATURE)),
         Signature::Wrong => Err(ApiError::new(&contracts::payments::problems::BAD_SIGNATURE)),
     }
-}
-
-fn position(payment: &payments::Payment) -> PaymentCursor {
-    payment.position()
 }
 
 fn not_made(failure: RefundFailure) -> ApiError {

@@ -49,7 +49,8 @@ impl BankSettings {
 }
 
 /// A client of the bank. Cheap to clone; clones share connections.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Debug)]
+#[debug("{settings:?}")]
 pub struct Bank {
     pub(super) transport: Arc<dyn Transport>,
     pub(super) settings: BankSettings,
@@ -68,12 +69,6 @@ pub struct Bank {
     trace: Option<TraceContext>,
 }
 
-impl std::fmt::Debug for Bank {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        std::fmt::Debug::fmt(&self.settings, f)
-    }
-}
-
 pub(super) type Form = Vec<(&'static str, String)>;
 
 impl Bank {
@@ -88,21 +83,16 @@ impl Bank {
 
     /// Creates a client with another transport.
     pub fn with_transport(settings: BankSettings, transport: Arc<dyn Transport>) -> Self {
-        let (installation, lists_all, signals) = Default::default();
-        let guests = None;
-        let account_seal = None;
-        let own_account = None;
-        let trace = None;
         Self {
             transport,
             settings,
-            installation,
-            guests,
-            account_seal,
-            own_account,
-            lists_all,
-            signals,
-            trace,
+            installation: Arc::default(),
+            guests: None,
+            account_seal: None,
+            own_account: None,
+            lists_all: Arc::default(),
+            signals: BankSignals::default(),
+            trace: None,
         }
     }
 

@@ -43,12 +43,8 @@ struct EvidenceDetails {
 }
 
 impl Listed for BankDispute {
-    fn id(&self) -> &str {
-        &self.id
-    }
-
-    fn created(&self) -> i64 {
-        self.created
+    fn position(&self) -> (&str, i64) {
+        (&self.id, self.created)
     }
 }
 
@@ -67,7 +63,7 @@ impl Bank {
         after: Option<&str>,
     ) -> Result<Page<(String, Dispute)>, BankError> {
         let query = intent.map(|intent| ("payment_intent", intent.to_owned())).into_iter().collect();
-        match self.list(("/v1/disputes", query), (from, Vec::new()), after, BankDispute::found).await {
+        match self.list(("/v1/disputes", query), (from, Vec::new()), after, BankDispute::to_dispute).await {
             Err(BankError::Refused { is_unknown: true, .. }) => Ok(Page { items: Vec::new(), next: None }),
             page => page,
         }
@@ -75,7 +71,7 @@ impl Bank {
 }
 
 impl BankDispute {
-    fn found(&self) -> Option<(String, Dispute)> {
+    fn to_dispute(&self) -> Option<(String, Dispute)> {
         let inquiry = self.status.strip_prefix("warning_");
         let status = match inquiry.unwrap_or(self.status.as_str()) {
             "needs_response" => DisputeStatus::NeedsResponse,

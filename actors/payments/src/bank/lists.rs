@@ -95,7 +95,7 @@ impl Bank {
         query.push(("limit", PAGE_MAX.to_string()));
         query.extend(after.map(|after| ("starting_after", after.to_owned())));
         filters.push(("created[gte]", from.to_string()));
-        let found: Result<List<T>, _> = if self.lists_all.load(Ordering::Relaxed) {
+        let list: Result<List<T>, _> = if self.lists_all.load(Ordering::Relaxed) {
             self.get(path, query).await
         } else {
             match self.get(path, [query.clone(), filters].concat()).await {
@@ -106,15 +106,17 @@ impl Bank {
                 // localstripe crashes when refunds are filtered. At Stripe a 500 is temporary, so the next
                 // page tries the filter again.
                 Err(error) if error.is_internal() => self.get(path, query).await,
-                found => found,
+                list => list,
             }
         };
-        let List { data, has_more } = found?;
+        let List { data, has_more } = list?;
         // Not all servers list the newest first.
-        let is_past = |last: &T| last.created() < from && data[0].created() > last.created();
-        let next = data.last().filter(|last| has_more && !is_past(last)).map(|last| last.id().to_owned());
+        let created = |item: &T| item.position().1;
+        let is_past = |last: &T| created(last) < from && created(&data[0]) > created(last);
+        let next =
+            data.last().filter(|last| has_more && !is_past(last)).map(|last| last.position().0.to_owned());
         Ok(Page {
-            items: data.iter().filter(|item| item.created() >= from).filter_map(convert).collect(),
+            items: data.iter().filter(|item| created(item) >= from).filter_map(convert).collect(),
             next,
         })
     }

@@ -31,7 +31,6 @@ pub(super) struct Intent {
     /// Seconds since 1970.
     #[serde(default)]
     pub created: i64,
-    #[serde(default)]
     pub metadata: Option<BTreeMap<String, String>>,
 }
 
@@ -64,20 +63,15 @@ pub(super) struct PaymentError {
 }
 
 /// A Refund.
-#[derive(Debug, Clone, Deserialize)]
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(default)]
 pub(super) struct BankRefund {
-    #[serde(default)]
     pub id: String,
-    #[serde(default)]
     pub amount: i64,
-    #[serde(default)]
     pub currency: String,
     /// Seconds since 1970.
-    #[serde(default)]
     pub created: i64,
-    #[serde(default)]
     pub metadata: Option<BTreeMap<String, String>>,
-    #[serde(default)]
     pub status: Option<String>,
     /// An id.
     pub payment_intent: Option<serde_json::Value>,
@@ -90,7 +84,6 @@ pub(super) struct Customer {
     /// Seconds since 1970.
     #[serde(default)]
     pub created: i64,
-    #[serde(default)]
     pub metadata: Option<BTreeMap<String, String>>,
 }
 
@@ -104,39 +97,25 @@ pub(super) struct List<T> {
 
 /// An object of a list that the bank pages by id.
 pub(super) trait Listed {
-    /// The bank's id.
-    fn id(&self) -> &str;
-    /// Seconds since 1970.
-    fn created(&self) -> i64;
+    /// The bank's id, and the time of its creation in seconds since 1970.
+    fn position(&self) -> (&str, i64);
 }
 
 impl Listed for Intent {
-    fn id(&self) -> &str {
-        &self.id
-    }
-
-    fn created(&self) -> i64 {
-        self.created
+    fn position(&self) -> (&str, i64) {
+        (&self.id, self.created)
     }
 }
 
 impl Listed for BankRefund {
-    fn id(&self) -> &str {
-        &self.id
-    }
-
-    fn created(&self) -> i64 {
-        self.created
+    fn position(&self) -> (&str, i64) {
+        (&self.id, self.created)
     }
 }
 
 impl Listed for Customer {
-    fn id(&self) -> &str {
-        &self.id
-    }
-
-    fn created(&self) -> i64 {
-        self.created
+    fn position(&self) -> (&str, i64) {
+        (&self.id, self.created)
     }
 }
 
@@ -182,7 +161,7 @@ impl Intent {
     /// intent.
     pub fn names(&self, installation: &str) -> Option<(PaymentId, ReservationId)> {
         let metadata = self.metadata.as_ref()?;
-        let is_own = metadata.get("installation").is_some_and(|found| found == installation);
+        let is_own = metadata.get("installation").is_some_and(|name| name == installation);
         is_own.then_some((metadata.get("payment")?.parse().ok()?, metadata.get("reservation")?.parse().ok()?))
     }
 
@@ -238,7 +217,7 @@ impl BankRefund {
     /// The refund with the payment id from its metadata or, failing that, its intent.
     pub fn listed(&self) -> Option<ListedRefund> {
         let value = |key: &str| Some(self.metadata.as_ref()?.get(key)?.as_str());
-        let found = |refund, reason| FoundRefund {
+        let listed = |refund, reason| FoundRefund {
             refund,
             // The refund of a mismatched capture may have an amount that is invalid in its currency.
             amount: from_bank(self.amount, &self.currency.to_ascii_uppercase()).unwrap_or(self.amount),
@@ -251,36 +230,28 @@ impl BankRefund {
             payment.zip(value("refund").and_then(|id| id.parse::<RefundId>().ok()))
         {
             let reason = reason_of(value("reason").unwrap_or_default());
-            return Some(ListedRefund::Own(payment, found(refund, reason)));
+            return Some(ListedRefund::Own(payment, listed(refund, reason)));
         }
         let intent = self.payment_intent.as_ref()?.as_str()?.to_owned();
         // The id is derived from the bank's, so that the refund is recorded only once.
         let id = RefundId(codec::hash128(&[self.id.as_bytes()]));
-        Some(ListedRefund::AtBank(intent, found(id, RefundReason::AtBank)))
+        Some(ListedRefund::AtBank(intent, listed(id, RefundReason::AtBank)))
     }
 }
 
-/// The reason code stored in a refund's metadata. Text written by staff is not sent.
-pub(super) const fn reason_code(reason: &RefundReason) -> &'static str {
-    match reason {
-        RefundReason::Cancelled => "cancelled",
-        RefundReason::TooLate => "too_late",
-        RefundReason::BankMismatch => "bank_mismatch",
-        RefundReason::BookingLost => "booking_lost",
-        RefundReason::Changed => "changed",
-        RefundReason::Requested(_) | RefundReason::AtBank => "requested",
-    }
-}
-
+/// The reason with the code in a refund's metadata.
 fn reason_of(code: &str) -> RefundReason {
-    match code {
-        "cancelled" => RefundReason::Cancelled,
-        "too_late" => RefundReason::TooLate,
-        "bank_mismatch" => RefundReason::BankMismatch,
-        "booking_lost" => RefundReason::BookingLost,
-        "changed" => RefundReason::Changed,
-        _ => RefundReason::Requested(String::new()),
-    }
+    let known = [
+        RefundReason::Cancelled,
+        RefundReason::TooLate,
+        RefundReason::BankMismatch,
+        RefundReason::BookingLost,
+        RefundReason::Changed,
+    ];
+    known
+        .into_iter()
+        .find(|reason| reason.into_str() == code)
+        .unwrap_or(RefundReason::Requested(String::new()))
 }
 
 /// The most specific code: the issuer's decline code if there is one, otherwise the bank's code.

@@ -5,7 +5,7 @@ use domain::{Money, PaymentId, RefundId};
 
 use super::client::{Bank, minor_units};
 use super::error::BankError;
-use super::objects::{BankRefund, List, reason_code};
+use super::objects::{BankRefund, List};
 
 /// A refund listed by the bank.
 #[derive(Debug)]
@@ -56,7 +56,8 @@ impl Bank {
             ("payment_intent", intent.to_owned()),
             ("metadata[refund]", refund.to_string()),
             ("metadata[payment]", payment.to_string()),
-            ("metadata[reason]", reason_code(reason).to_owned()),
+            // Text written by staff is not sent.
+            ("metadata[reason]", reason.into_str().to_owned()),
         ];
         if let Some(amount) = amount {
             form.push(("amount", minor_units(amount)?.to_string()));

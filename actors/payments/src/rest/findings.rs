@@ -11,13 +11,13 @@ use contracts::payments::{
 use contracts::reservations::BookingNumber;
 use domain::{HotelId, PaymentId, ReservationId, RoomTypeId};
 use edge::{ApiError, Cursor, Json, Limit, Page, Problem, SignedIn, problem_types};
-use group::{Call, Client};
+use group::Call;
 use poem_openapi::param::Query;
 use poem_openapi::{Enum, Object, OpenApi};
 use protocol::Timestamp;
 use tokio::time::{Instant, timeout_at};
 
-use super::{ApiSettings, Tag, failed};
+use super::{Api, Tag, failed};
 use crate::affected_booking;
 use crate::bank::Booking;
 
@@ -130,10 +130,7 @@ pub struct FindingRooms {
 }
 
 /// The operations on findings.
-pub struct FindingsApi {
-    pub(super) client: Client,
-    pub(super) settings: ApiSettings,
-}
+pub struct FindingsApi(pub(super) Api);
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Payments")]
 impl FindingsApi {
@@ -158,13 +155,13 @@ impl FindingsApi {
         let updated_since = updated_since.0.map(Timestamp::from);
         let affected = guest_affected.0.unwrap_or_default();
         let filters = ("listFindings", open, affected, updated_since);
-        let cursors = self.settings.cursors.of(&caller);
+        let cursors = self.0.settings.cursors.of(&caller);
         let after: Option<PaymentCursor> = cursors.decode(&filters, cursor.0)?;
         let call = &caller.call();
         let missing = &group::Missing::default();
         let read = |after: Option<PaymentCursor>| async move {
             let request = ListFindings { open, after, limit: PAGE_MAX };
-            let pages = use_cases::hotels::list_for_staff(&self.client, call, request);
+            let pages = use_cases::hotels::list_for_staff(&self.0.client, call, request);
             let pages = pages.await.map_err(failed)?;
             let mut found: Vec<_> = missing.note(pages).into_iter().flatten().collect();
             found.sort_by_key(|finding| std::cmp::Reverse(position(finding)));
@@ -217,13 +214,13 @@ impl FindingsApi {
         id::Path(payment): id::Path<PaymentId>,
     ) -> Result<Json<Finding>, ApiError> {
         let call = caller.call();
-        let details = self.client.call(&call, GetFinding { payment }).await.map_err(failed)?;
+        let details = self.0.call(&call, GetFinding { payment }).await?;
         let booking = self.booking(&details, Instant::now() + FETCH_MAX).await?;
         if booking.as_ref().is_none_or(|booking| booking.guest_email.is_none()) {
             let detail = "No email was sent: the guest's address is not known.";
             return Err(Problem::new(&problem_types::CONFLICT).detail(detail).into());
         }
-        let finding = self.client.call(&call, MailAffectedGuest { payment }).await.map_err(failed)?;
+        let finding = self.0.call(&call, MailAffectedGuest { payment }).await?;
         Ok(Json(Finding::new(FindingDetails { finding, ..details }, booking)))
     }
 
@@ -242,7 +239,7 @@ impl FindingsApi {
     ) -> Result<Json<Finding>, ApiError> {
         let request = ResolveFinding { payment, note: resolution.0.note };
         let call = caller.call();
-        self.client.call(&call, request).await.map_err(failed)?;
+        self.0.call(&call, request).await?;
         Ok(Json(self.read(&call, payment, Instant::now() + FETCH_MAX).await?))
     }
 }
@@ -250,7 +247,7 @@ impl FindingsApi {
 impl FindingsApi {
     /// A finding is still useful without its stay and guest, so a failure to fetch them is ignored.
     async fn read(&self, call: &Call, payment: PaymentId, deadline: Instant) -> Result<Finding, ApiError> {
-        let details = self.client.call(call, GetFinding { payment }).await.map_err(failed)?;
+        let details = self.0.call(call, GetFinding { payment }).await?;
         let booking = self.booking(&details, deadline).await.ok().flatten();
         Ok(Finding::new(details, booking))
     }
@@ -261,9 +258,8 @@ impl FindingsApi {
         deadline: Instant,
     ) -> Result<Option<Booking>, ApiError> {
         let fetch = async {
-            let token = self.settings.credentials.service_token("payments", None).await.ok()?;
-            let own = Call::bearer(token, FETCH_MAX);
-            affected_booking::booking(&self.client, &own, self.settings.bank.as_ref(), details).await.ok()
+            let own = Call::bearer(self.0.own_token().await.ok()?, FETCH_MAX);
+            affected_booking::booking(&self.0.client, &own, self.0.settings.bank.as_ref(), details).await.ok()
         };
         timeout_at(deadline, fetch).await.ok().flatten().ok_or_else(|| ApiError::unavailable(5))
     }

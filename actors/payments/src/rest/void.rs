@@ -33,8 +33,7 @@ impl VoidApi {
         let request = VoidPayment { payment, reason: body.0.reason, replace_with, expect };
         let call = caller.call();
         use_cases::payments::void(&self.0.client, &call, request).await.map_err(not_made)?;
-        let payment = self.0.call(&call, GetPayment { payment }).await?;
-        Ok(WithETag::new(payment.version, payment.into()))
+        self.0.payment(&call, payment).await
     }
 
     /// Move credit to another reservation

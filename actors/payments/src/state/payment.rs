@@ -190,11 +190,14 @@ pub(crate) struct RefundReceiptRow {
 
 protocol::without_text!(RefundReceiptRow, Stage);
 
-/// An entry of a payment's timeline.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+/// An entry of a payment's timeline. `Display` gives its name in the API.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, strum::Display)]
+#[strum(serialize_all = "snake_case")]
 pub(crate) enum TimelineEvent {
     Started,
+    #[strum(to_string = "known_to_bank")]
     IntentRecorded,
+    #[strum(to_string = "requires_action")]
     ActionRequired,
     BankProcessing,
     Succeeded {
@@ -213,10 +216,12 @@ pub(crate) enum TimelineEvent {
         amount: Money,
     },
     /// The payment succeeded after another one had taken its place.
+    #[strum(to_string = "paid_twice")]
     Surplus,
     /// The intent is to be cancelled at the bank.
     CancelRequested,
     /// The bank's capture did not match the request.
+    #[strum(to_string = "bank_mismatch")]
     Mismatched {
         amount: Money,
     },
@@ -231,38 +236,13 @@ pub(crate) enum TimelineEvent {
         amount: Money,
     },
     CardSaved,
+    #[strum(to_string = "dispute_{status}")]
     DisputeChanged {
         status: contracts::payments::DisputeStatus,
     },
     Voided,
     /// Its failed refunds are not owed any more.
     RefundsWithdrawn,
-}
-
-impl std::fmt::Display for TimelineEvent {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(match self {
-            Self::Started => "started",
-            Self::IntentRecorded => "known_to_bank",
-            Self::ActionRequired => "requires_action",
-            Self::BankProcessing => "bank_processing",
-            Self::Succeeded { .. } => "succeeded",
-            Self::Failed { .. } => "failed",
-            Self::RefundStarted { .. } => "refund_started",
-            Self::RefundSucceeded { .. } => "refund_succeeded",
-            Self::RefundFailed { .. } => "refund_failed",
-            Self::Surplus => "paid_twice",
-            Self::CancelRequested => "cancel_requested",
-            Self::Mismatched { .. } => "bank_mismatch",
-            Self::RefundSettledOtherwise { .. } => "refund_settled_otherwise",
-            Self::EnteredAgain => "entered_again",
-            Self::BookingLost { .. } => "booking_lost",
-            Self::CardSaved => "card_saved",
-            Self::Voided => "voided",
-            Self::RefundsWithdrawn => "refunds_withdrawn",
-            Self::DisputeChanged { status } => return write!(f, "dispute_{}", status.into_str()),
-        })
-    }
 }
 
 #[cfg(test)]

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 pub const DISPUTES_MAX: usize = 8;
 
 /// The status of a dispute. Stored: variants are only appended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, strum::IntoStaticStr)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, strum::Display, strum::IntoStaticStr)]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum DisputeStatus {
     NeedsResponse,

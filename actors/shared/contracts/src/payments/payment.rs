@@ -12,7 +12,7 @@ pub(super) const READERS: Access = crate::any_of!(PAYMENTS_READ, PAYMENTS_WRITE,
     .or_services(&["ui", "payments", "reservations"]);
 
 /// The status of a payment.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, strum::VariantArray)]
 pub enum PaymentStatus {
     /// Waiting for `reservations` or for the bank.
     Processing,
@@ -25,19 +25,6 @@ pub enum PaymentStatus {
     Refunded,
     /// See [`super::VoidPayment`].
     Voided,
-}
-
-impl PaymentStatus {
-    /// All statuses.
-    pub const ALL: [Self; 7] = [
-        Self::Processing,
-        Self::RequiresAction,
-        Self::Succeeded,
-        Self::Failed,
-        Self::PartiallyRefunded,
-        Self::Refunded,
-        Self::Voided,
-    ];
 }
 
 /// Why a payment failed.

@@ -6,8 +6,9 @@ use serde::{Deserialize, Serialize};
 
 use super::{DisputeSums, HotelMethod};
 
-/// Why a payment is refunded.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal)]
+/// Why a payment is refunded. The names are its codes in the API and in the bank's metadata.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal, strum::IntoStaticStr)]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum RefundReason {
     /// The reservation was cancelled, and its policy grants a refund.
     Cancelled,
