@@ -20,57 +20,35 @@ mod recovery_record;
 mod refund;
 mod refusal;
 
-pub use at_hotel::{EnteredPayment, RestoreVoid, VoidPayment};
-pub use bank::{
-    BankCard, BankEvent, BankEventReply, BankMode, BankReport, BankReported, GetBankMode, IntentSnapshot,
-    IntentState, SetBankMode,
-};
-pub use bank_account::{
-    AccountEvent, AccountKeys, AccountPassAdvanced, AccountSecrets, BankAccount, BankAccountId,
-    GetAccountSecrets, GetHotelBank, HotelBank, ListBankAccounts, RemoveBankAccount, SetBankAccount,
-};
-pub use begin::{BeginPayment, CheckOpenPayment, Tender};
-pub use dispute::{
-    DISPUTES_MAX, DecideDispute, Dispute, DisputeState, DisputeStatus, DisputeSums, FindIntentPayments,
-    IntentPayment,
-};
+pub use at_hotel::*;
+pub use bank::*;
+pub use bank_account::*;
+pub use begin::*;
+pub use dispute::*;
 pub use domain::HotelMethod;
-pub use finding::{
-    Finding, FindingDetails, FindingKind, FindingOutcome, GetFinding, ListFindings, ListHotelFindings,
-    MailAffectedGuest, ReportFinding, ResolveFinding,
-};
-pub use imported::ImportPayment;
-pub use invalid::InvalidField;
-pub use lost_booking::{
-    BookedAgain, BookedRooms, HoldLostRooms, ListLostBookings, LostBookings, SALES_WAIT_SECS,
-};
-pub use numbering::{GetLastReceipt, Pulse, ResumeReceipts};
-pub use payable::{NotPayable, Payable, rooms_text};
-pub use payment::{
-    Attention, AwaitPayment, CancelPayment, Failure, GetPayment, GuestReturned, ListChangedPayments,
-    ListPayments, ListReservationPayments, Milestone, Payment, PaymentCursor, PaymentPage, PaymentStatus,
-};
-pub use privacy::{
-    ErasePayer, FindGuestPayments, GuestPayment, HastenVacuum, HoldDeleted, ListGuestPayments,
-};
-pub use receipt::{GetReceipt, GetRefundReceipt, Receipt, RefundReceipt};
-pub use reconciliation::{
-    AreRecorded, BeginPass, CapturedPayment, EnterIntent, EnterSavedCard, FoundRefund, GetEpoch,
-    GetReconciledUntil, GetReconciliationHealth, ListCaptured, MarkReconciled, PAGE_MAX, Pass, PassAdvanced,
-    PassEnd, PassStep, PaymentDiffers, PaymentMissing, PaymentReconciled, PaymentUnmatched, Reconciled,
-    ReconciledUntil, ReconciliationHealth, RecordEpoch, Recorded, ResumeCharges, StartReconciliation,
-    reconcile_from,
-};
-pub use recovery_record::{EnterRecoveryRecord, RecoveryRecord, RecoveryRecordKind, WriteRecoveryRecord};
-pub use refund::{
-    CheckRefund, PaidOut, Refund, RefundPayment, RefundReason, RefundStatus, RefundSums, Refundable,
-    RequestRefund, RetryRefund, SettleRefund, WithdrawRefunds,
-};
-pub use refusal::Refusal;
+pub use finding::*;
+pub use imported::*;
+pub use invalid::*;
+pub use lost_booking::*;
+pub use numbering::*;
+pub use payable::*;
+pub use payment::*;
+pub use privacy::*;
+pub use receipt::*;
+pub use reconciliation::*;
+pub use recovery_record::*;
+pub use refund::*;
+pub use refusal::*;
 
 use domain::RefundId;
-use protocol::{Timestamp, VariantOf};
+use protocol::{Access, Timestamp, VariantOf};
 use serde::{Deserialize, Serialize};
+
+/// For requests that only this service sends.
+const OWN: Access = Access::services(&["payments"]);
+const FROM_RESERVATIONS: Access = Access::services(&["reservations"]);
+/// Staff of the hotel and administrators, after a recent sign-in.
+const REFUNDERS: Access = crate::any_of!(REFUNDS_WRITE, CLUSTER_MANAGE).sensitive();
 
 protocol::contract! {
     /// The contract of `payments`.

@@ -8,21 +8,12 @@ pub mod problems;
 mod review;
 mod site_map;
 
-pub use brand::{Brand, FEW_HOTELS_MAX, GetBrand, ListFewHotels};
-pub use destination::{Circle, Destination, HotelMatch, PlaceKind, SuggestDestinations};
-pub use photo::{
-    AddPhoto, AltText, CheckUpload, GetPhotoFile, ListPhotos, PHOTO_BYTES_MAX, PHOTO_PREVIEW_WIDTH,
-    PHOTO_TEXT_CHARS_MAX, PHOTO_WIDTHS, PHOTOS_MAX, Photo, PhotoFile, PhotoPosition, PhotoSubject,
-    RemovePhoto, UpdatePhoto,
-};
-pub use prices::{GetNightPrices, NightPrice, NightPrices, PRICED_NIGHTS_MAX};
-pub use review::{
-    AddReview, AnswerReview, AnswerText, EraseReview, GetReviewOfStay, HastenVacuum, InvalidReview,
-    ListPendingReviews, ListReviews, ModerateReview, RATED_FROM, RATING_MAX, REVIEW_ANSWER_CHARS_MAX,
-    REVIEW_AUTHOR_CHARS_MAX, REVIEW_TEXT_CHARS_MAX, REVIEW_TITLE_CHARS_MAX, RejectionReason, Review,
-    ReviewAnswer, ReviewPage, ReviewPosition, ReviewStatus, ReviewText,
-};
-pub use site_map::{ListSiteMap, SITE_MAP_HOTELS_MAX, SiteMapPart};
+pub use brand::*;
+pub use destination::*;
+pub use photo::*;
+pub use prices::*;
+pub use review::*;
+pub use site_map::*;
 
 use std::sync::Arc;
 

@@ -1,8 +1,10 @@
 //! Payments that a hotel takes itself, for example in cash, with its card terminal or by bank transfer.
 
 use domain::{Date, HotelMethod, InvoiceId, Payer, PaymentId};
-use protocol::{Access, Request, Route};
+use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
+
+use super::{FROM_RESERVATIONS, REFUNDERS};
 
 /// The details of a payment that staff has entered. Only this server has them, so reconciliation passes them on.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -21,11 +23,7 @@ pub struct EnteredPayment {
 ///
 /// Voiding [moved credit](crate::reservations::MoveCredit) returns it to the booking that it came from, in the same turn.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = (),
-    route = Route::Slot(self.payment.slot()),
-    access = crate::any_of!(REFUNDS_WRITE, CLUSTER_MANAGE).sensitive(),
-)]
+#[request(reply = (), route = Route::Slot(self.payment.slot()), access = REFUNDERS)]
 pub struct VoidPayment {
     pub payment: PaymentId,
     /// For staff. It must not be empty.
@@ -38,7 +36,7 @@ pub struct VoidPayment {
 
 /// From `reservations`: the payment was voided, and this service has lost that in a recovery.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.payment.slot()), access = Access::services(&["reservations"]))]
+#[request(reply = (), route = Route::Slot(self.payment.slot()), access = FROM_RESERVATIONS)]
 pub struct RestoreVoid {
     pub payment: PaymentId,
 }

@@ -4,7 +4,7 @@ use domain::{PaymentId, RefundId};
 use protocol::{Access, Personal, Request, Route, Slot, codec};
 use serde::{Deserialize, Serialize};
 
-use super::{Dispute, FoundRefund, RefundStatus};
+use super::{Dispute, FoundRefund, OWN, RefundStatus};
 use crate::scope;
 
 /// The kind of bank that handles a store's payments. It never changes once it is [`Self::Live`].
@@ -34,7 +34,7 @@ impl BankMode {
 /// Sets a shard's bank mode, unless it is already live. Test payments made with the previous bank are then
 /// refunded without calling any bank.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.slot), access = Access::services(&["payments"]))]
+#[request(reply = (), route = Route::Slot(self.slot), access = OWN)]
 pub struct SetBankMode {
     /// Any slot of the shard.
     pub slot: Slot,
@@ -136,7 +136,7 @@ pub enum BankReport {
 
 /// From this service's own effects: the bank's report.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.payment.slot()), access = Access::services(&["payments"]))]
+#[request(reply = (), route = Route::Slot(self.payment.slot()), access = OWN)]
 pub struct BankReported {
     pub payment: PaymentId,
     pub report: BankReport,
@@ -151,7 +151,7 @@ pub struct BankReported {
         // Without a payment any shard will do, as long as it is the same for every delivery of the event.
         None => Route::Slot(Slot::of(codec::hash128(&[self.event.as_bytes()]))),
     },
-    access = Access::services(&["payments"]),
+    access = OWN,
 )]
 pub struct BankEvent {
     /// The bank's id of the event.

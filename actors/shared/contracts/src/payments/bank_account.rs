@@ -5,13 +5,10 @@ use domain::HotelId;
 use protocol::{Access, ReadConsistency, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{BankEvent, BankMode, Pass};
+use super::{BankEvent, BankMode, OWN, Pass};
 
 /// The hotel, and the bank's id of the account: `acct_…`. Two hotels may have entered the same one.
 pub type BankAccountId = (HotelId, String);
-
-/// For requests that only this service sends.
-const OWN: Access = Access::services(&["payments"]);
 
 /// Keys that the bank has accepted.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -2,15 +2,15 @@
 //! amount.
 
 use domain::{Date, InvoiceId, Payer, PaymentId, ReservationId};
-use protocol::{Access, Request, Route, Timestamp};
+use protocol::{Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{BankMode, HotelMethod, Payable};
+use super::{BankMode, FROM_RESERVATIONS, HotelMethod, Payable};
 
 /// Collects a payment that is open on its reservation. An event reports the outcome. A repeated request
 /// charges nothing.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = Access::services(&["reservations"]))]
+#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = FROM_RESERVATIONS)]
 pub struct BeginPayment {
     pub payment: PaymentId,
     pub reservation: ReservationId,
@@ -78,7 +78,7 @@ pub enum Tender {
 /// [`PaymentFailed`](crate::reservations::PaymentFailed), so that a data loss cannot leave a reservation
 /// unpayable.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = Access::services(&["reservations"]))]
+#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = FROM_RESERVATIONS)]
 pub struct CheckOpenPayment {
     pub payment: PaymentId,
     pub reservation: ReservationId,

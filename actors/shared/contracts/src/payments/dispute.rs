@@ -2,8 +2,10 @@
 //! dashboard.
 
 use domain::{Money, PaymentId};
-use protocol::{Access, Request, Route, Timestamp};
+use protocol::{Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
+
+use super::{OWN, REFUNDERS};
 
 /// The maximum number of disputes recorded per payment.
 pub const DISPUTES_MAX: usize = 8;
@@ -91,11 +93,7 @@ impl DisputeSums {
 /// It applies to the most urgent open dispute. If none is open it applies to the latest, because a lost
 /// dispute can still be won later.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = (),
-    route = Route::Slot(self.payment.slot()),
-    access = crate::any_of!(REFUNDS_WRITE, CLUSTER_MANAGE).sensitive(),
-)]
+#[request(reply = (), route = Route::Slot(self.payment.slot()), access = REFUNDERS)]
 pub struct DecideDispute {
     pub payment: PaymentId,
     pub is_won: bool,
@@ -105,7 +103,7 @@ pub struct DecideDispute {
 
 /// Finds the payments for the given intents. Disputes and dashboard refunds refer only to an intent.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Vec<IntentPayment>, route = Route::AllShards, access = Access::services(&["payments"]))]
+#[request(reply = Vec<IntentPayment>, route = Route::AllShards, access = OWN)]
 pub struct FindIntentPayments {
     /// At most [`super::PAGE_MAX`].
     pub intents: Vec<String>,

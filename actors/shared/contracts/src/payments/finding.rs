@@ -2,10 +2,10 @@
 //! separately.
 
 use domain::{HotelId, Money, PaymentId, ReservationId};
-use protocol::{Access, Request, Route, Timestamp};
+use protocol::{Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{Payable, PaymentCursor};
+use super::{FROM_RESERVATIONS, Payable, PaymentCursor};
 
 /// A discrepancy between the bank, `payments` and `reservations`. Each payment has at most one.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -91,7 +91,7 @@ pub enum FindingOutcome {
 
 /// From `reservations`: a cancellation or a change was lost.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.payment.slot()), access = Access::services(&["reservations"]))]
+#[request(reply = (), route = Route::Slot(self.payment.slot()), access = FROM_RESERVATIONS)]
 pub struct ReportFinding {
     pub payment: PaymentId,
     pub reservation: ReservationId,

@@ -1,15 +1,15 @@
 //! Payments imported with a hotel from another server.
 
 use domain::{Payer, PaymentId, ReservationId};
-use protocol::{Access, Request, Route, Timestamp};
+use protocol::{Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{DisputeSums, HotelMethod, PaidOut, Payable, RefundReason};
+use super::{DisputeSums, FROM_RESERVATIONS, HotelMethod, PaidOut, Payable, RefundReason};
 
 /// Records a payment of an imported reservation. Its receipt, refund receipts and intent stay on the other
 /// server, so the hotel pays out any refunds itself. A repeated request has no effect.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.payment.slot()), access = Access::services(&["reservations"]))]
+#[request(reply = (), route = Route::Slot(self.payment.slot()), access = FROM_RESERVATIONS)]
 pub struct ImportPayment {
     pub payment: PaymentId,
     pub reservation: ReservationId,

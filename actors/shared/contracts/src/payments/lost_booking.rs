@@ -1,10 +1,10 @@
 //! Bookings that were lost, and that a payment or a saved card shows. They hold their rooms until staff decides.
 
 use domain::{Date, HotelId, ReservationId, RoomTypeId};
-use protocol::{Access, Request, Route};
+use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
 
-use super::Payable;
+use super::{FROM_RESERVATIONS, OWN, Payable};
 
 /// The longest time for which online sales wait for the bank to be read after a loss of data, in seconds.
 pub const SALES_WAIT_SECS: i64 = 300;
@@ -25,7 +25,7 @@ impl BookedRooms {
 
 /// To `reservations`: sets the rooms that are held for a lost booking. Rooms that the reservation itself has are not counted twice.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = Access::services(&["payments"]))]
+#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = OWN)]
 pub struct HoldLostRooms {
     pub hotel: HotelId,
     pub reservation: ReservationId,
@@ -37,7 +37,7 @@ pub struct HoldLostRooms {
 
 /// Reads each shard's lost bookings, including those that staff has settled lately.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = LostBookings, route = Route::AllShards, access = Access::services(&["payments"]))]
+#[request(reply = LostBookings, route = Route::AllShards, access = OWN)]
 pub struct ListLostBookings;
 
 /// The reply to [`ListLostBookings`].
@@ -50,7 +50,7 @@ pub struct LostBookings {
 
 /// From `reservations`: staff has made a booking in place of a lost one. It gets the lost one's payments.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.lost.slot()), access = Access::services(&["reservations"]))]
+#[request(reply = (), route = Route::Slot(self.lost.slot()), access = FROM_RESERVATIONS)]
 pub struct BookedAgain {
     pub lost: ReservationId,
     pub reservation: ReservationId,

@@ -1,12 +1,14 @@
 //! After a [gap](crate::gap), receipts wait for their numbers until it is known whether later ones have been issued.
 
 use domain::HotelId;
-use protocol::{Access, Request, Route, Slot, Timestamp};
+use protocol::{Request, Route, Slot, Timestamp};
 use serde::{Deserialize, Serialize};
+
+use super::{FROM_RESERVATIONS, OWN};
 
 /// The server is running.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.slot), access = Access::services(&["payments"]))]
+#[request(reply = (), route = Route::Slot(self.slot), access = OWN)]
 pub struct Pulse {
     /// Any slot of the shard.
     pub slot: Slot,
@@ -16,7 +18,7 @@ pub struct Pulse {
 
 /// A hotel's receipts can get numbers again. Safe to repeat.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = Access::services(&["reservations"]))]
+#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = FROM_RESERVATIONS)]
 pub struct ResumeReceipts {
     pub hotel: HotelId,
     /// It applies to the gaps that have ended by this time.

@@ -4,7 +4,7 @@ use domain::{HotelId, ReservationId};
 use protocol::{Access, Request, Route, Slot, Urgency};
 use serde::{Deserialize, Serialize};
 
-use super::Payment;
+use super::{FROM_RESERVATIONS, Payment};
 use crate::privacy::{AddressHash, COLLECTORS, Scanned};
 
 /// Finds a shard's payments that were made under an email address. Their reservations may since have changed
@@ -59,11 +59,7 @@ pub struct ErasePayer {
 
 /// Retention has deleted a hold that was never confirmed. Deletes its failed payments, and anonymises any others.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = (),
-    route = Route::Slot(self.reservation.slot()),
-    access = Access::services(&["reservations"]),
-)]
+#[request(reply = (), route = Route::Slot(self.reservation.slot()), access = FROM_RESERVATIONS)]
 pub struct HoldDeleted {
     pub reservation: ReservationId,
     pub hotel: HotelId,

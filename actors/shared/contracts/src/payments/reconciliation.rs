@@ -12,7 +12,10 @@ use domain::{HotelId, Money, PaymentId, RefundId, ReservationId};
 use protocol::{Access, LostPeriod, Request, Route, Slot, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{BankMode, FindingOutcome, IntentSnapshot, Payable, PaymentCursor, RefundReason, RefundStatus};
+use super::{
+    BankMode, FROM_RESERVATIONS, FindingOutcome, IntentSnapshot, OWN, Payable, PaymentCursor, RefundReason,
+    RefundStatus,
+};
 use super::{Dispute, EnteredPayment, RefundSums};
 
 /// The maximum number of objects in one page of a pass.
@@ -101,9 +104,6 @@ impl Reconciled {
         }
     }
 }
-
-/// For requests that only this service's effects send.
-const OWN: Access = Access::services(&["payments"]);
 
 /// One comparison of everything that changed in a period at the bank, in `payments` and in `reservations`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -421,7 +421,7 @@ pub struct PaymentMissing {
 
 /// From `reservations`: the outcome of [`crate::reservations::ReconcilePayment`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.payment.slot()), access = Access::services(&["reservations"]))]
+#[request(reply = (), route = Route::Slot(self.payment.slot()), access = FROM_RESERVATIONS)]
 pub struct PaymentReconciled {
     pub payment: PaymentId,
     pub outcome: FindingOutcome,
@@ -431,7 +431,7 @@ pub struct PaymentReconciled {
 /// was lost, or the rooms are no longer available. Staff have to find out whether the guest still wants to
 /// stay.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.payment.slot()), access = Access::services(&["reservations"]))]
+#[request(reply = (), route = Route::Slot(self.payment.slot()), access = FROM_RESERVATIONS)]
 pub struct PaymentUnmatched {
     pub payment: PaymentId,
 }

@@ -6,8 +6,10 @@
 //! again.
 
 use domain::{PaymentId, ReservationId};
-use protocol::{Access, Request, Route};
+use protocol::{Request, Route};
 use serde::{Deserialize, Serialize};
+
+use super::{FROM_RESERVATIONS, OWN};
 
 /// A record at the bank that a booking with a saved card or a card payment was cancelled or changed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -37,7 +39,7 @@ pub enum RecoveryRecordKind {
 
 /// From `reservations`: writes a recovery record at the bank.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.record.reservation.slot()), access = Access::services(&["reservations"]))]
+#[request(reply = (), route = Route::Slot(self.record.reservation.slot()), access = FROM_RESERVATIONS)]
 pub struct WriteRecoveryRecord {
     pub record: RecoveryRecord,
 }
@@ -45,7 +47,7 @@ pub struct WriteRecoveryRecord {
 /// The bank has a recovery record that the reservation is missing. Sends `reservations` the reservation's
 /// payments, and then the recovery record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.record.reservation.slot()), access = Access::services(&["payments"]))]
+#[request(reply = (), route = Route::Slot(self.record.reservation.slot()), access = OWN)]
 pub struct EnterRecoveryRecord {
     pub record: RecoveryRecord,
 }

@@ -1,10 +1,10 @@
 //! Refunds of payments.
 
 use domain::{Money, PaymentId, RefundId, ReservationId};
-use protocol::{Access, Personal, Request, Route, Timestamp};
+use protocol::{Personal, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{DisputeSums, HotelMethod};
+use super::{DisputeSums, FROM_RESERVATIONS, HotelMethod, REFUNDERS};
 
 /// Why a payment is refunded. The names are its codes in the API and in the bank's metadata.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Personal, strum::IntoStaticStr)]
@@ -118,11 +118,7 @@ impl RefundSums {
 /// From `reservations`: refunds a payment that succeeded. The reply is the refund, or `None` if there was nothing to refund, or if the
 /// payment is not at the bank.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Option<RefundId>,
-    route = Route::Slot(self.payment.slot()),
-    access = Access::services(&["reservations"]),
-)]
+#[request(reply = Option<RefundId>, route = Route::Slot(self.payment.slot()), access = FROM_RESERVATIONS)]
 pub struct RefundPayment {
     pub payment: PaymentId,
     /// The reservation that the payment is for.
@@ -140,7 +136,7 @@ pub struct RefundPayment {
 
 /// From `reservations`: the failed refunds of a payment are not owed any more, because the payer's credit is used up.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.payment.slot()), access = Access::services(&["reservations"]))]
+#[request(reply = (), route = Route::Slot(self.payment.slot()), access = FROM_RESERVATIONS)]
 pub struct WithdrawRefunds {
     pub payment: PaymentId,
     pub reservation: ReservationId,
@@ -151,11 +147,7 @@ pub struct WithdrawRefunds {
 ///
 /// It is a command because a retry under the same idempotency key needs the first reply, although the refund has been made since.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Refundable,
-    route = Route::Slot(self.payment.slot()),
-    access = crate::any_of!(REFUNDS_WRITE, CLUSTER_MANAGE).sensitive(),
-)]
+#[request(reply = Refundable, route = Route::Slot(self.payment.slot()), access = REFUNDERS)]
 pub struct CheckRefund {
     pub payment: PaymentId,
     pub amount: Option<i64>,
@@ -180,11 +172,7 @@ pub struct Refundable {
 /// Staff of the hotel or an administrator refunds a payment. That only moves money: see
 /// [`PrepareRefund`](crate::reservations::PrepareRefund). A payment that the hotel has taken itself or has imported is paid out at once.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = RefundId,
-    route = Route::Slot(self.payment.slot()),
-    access = crate::any_of!(REFUNDS_WRITE, CLUSTER_MANAGE).sensitive(),
-)]
+#[request(reply = RefundId, route = Route::Slot(self.payment.slot()), access = REFUNDERS)]
 pub struct RequestRefund {
     pub payment: PaymentId,
     /// Minor units of the payment's currency; `None`: all that has not been refunded yet.
@@ -201,11 +189,7 @@ pub struct RequestRefund {
 /// Retries a failed refund as a new refund with the same amount and reason. Sent by hotel staff or an
 /// administrator. Repeating the request returns the same new refund.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = RefundId,
-    route = Route::Slot(self.payment.slot()),
-    access = crate::any_of!(REFUNDS_WRITE, CLUSTER_MANAGE).sensitive(),
-)]
+#[request(reply = RefundId, route = Route::Slot(self.payment.slot()), access = REFUNDERS)]
 pub struct RetryRefund {
     pub payment: PaymentId,
     pub refund: RefundId,
@@ -218,11 +202,7 @@ pub struct RetryRefund {
 /// Records that hotel staff or an administrator paid the guest in another way, such as by bank transfer,
 /// because the card could not be refunded. The refund then counts as succeeded.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = (),
-    route = Route::Slot(self.payment.slot()),
-    access = crate::any_of!(REFUNDS_WRITE, CLUSTER_MANAGE).sensitive(),
-)]
+#[request(reply = (), route = Route::Slot(self.payment.slot()), access = REFUNDERS)]
 pub struct SettleRefund {
     pub payment: PaymentId,
     pub refund: RefundId,
