@@ -10,7 +10,7 @@ use crate::cards::Decline;
 use crate::database::{Transaction, now_secs, random_id};
 use crate::form::Form;
 use crate::intents::Intent;
-use crate::response::{ApiResponse, not_found};
+use crate::response::{ApiResponse, ApiResult, not_found};
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Charge {
@@ -48,13 +48,13 @@ pub(crate) fn attempt(
 }
 
 /// `GET /v1/charges/{id}`.
-pub(crate) fn retrieve(tx: &Transaction<'_>, id: &str) -> Result<ApiResponse, Fault> {
+pub(crate) fn retrieve(tx: &Transaction<'_>, id: &str) -> ApiResult {
     let charge = tx.get::<Charge>(&format!("charge/{id}"))?;
     Ok(charge.map_or_else(|| not_found(404, "charge", "charge"), |charge| ApiResponse::ok(to_json(&charge))))
 }
 
 /// `GET /v1/charges?payment_intent=`: newest first.
-pub(crate) fn list(tx: &Transaction<'_>, form: &Form) -> Result<ApiResponse, Fault> {
+pub(crate) fn list(tx: &Transaction<'_>, form: &Form) -> ApiResult {
     let mut charges = Vec::new();
     let prefix =
         form.get("payment_intent").map_or_else(|| "charges-of/".to_owned(), |id| format!("charges-of/{id}/"));

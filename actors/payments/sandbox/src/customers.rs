@@ -9,7 +9,7 @@ use store::Fault;
 use crate::database::{Transaction, now_secs, random_id};
 use crate::form::Form;
 use crate::lists::{self, Listed};
-use crate::response::{ApiResponse, not_found};
+use crate::response::{ApiResponse, ApiResult, not_found};
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
 struct Customer {
@@ -36,7 +36,7 @@ impl Listed for Customer {
 }
 
 /// `POST /v1/customers`.
-pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form) -> Result<ApiResponse, Fault> {
+pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form) -> ApiResult {
     let customer = Customer {
         id: random_id("cus_"),
         email: form.get("email").map(str::to_owned),
@@ -54,7 +54,7 @@ pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form) -> Result<ApiRespons
 }
 
 /// `POST /v1/customers/ID`, for metadata only.
-pub(crate) fn update(tx: &mut Transaction<'_>, id: &str, form: &Form) -> Result<ApiResponse, Fault> {
+pub(crate) fn update(tx: &mut Transaction<'_>, id: &str, form: &Form) -> ApiResult {
     let key = format!("{}/{id}", Customer::KIND);
     let Some(mut customer) = tx.get::<Customer>(&key)? else {
         return Ok(not_found(404, Customer::KIND, "id"));
@@ -65,7 +65,7 @@ pub(crate) fn update(tx: &mut Transaction<'_>, id: &str, form: &Form) -> Result<
 }
 
 /// `GET /v1/customers`: newest first. The filter `email` is case-sensitive.
-pub(crate) fn list(tx: &Transaction<'_>, form: &Form) -> Result<ApiResponse, Fault> {
+pub(crate) fn list(tx: &Transaction<'_>, form: &Form) -> ApiResult {
     let list =
         form.get("email").map_or_else(|| Customer::KIND.to_owned(), |email| format!("customer-of-{email}"));
     lists::page(tx, &list, form, to_json)

@@ -10,7 +10,7 @@ use crate::database::{Transaction, now_secs, random_id};
 use crate::form::Form;
 use crate::intents::{self, Intent};
 use crate::lists::{self, Listed};
-use crate::response::{ApiResponse, invalid, invalid_param, not_found};
+use crate::response::{ApiResponse, ApiResult, invalid, invalid_param, not_found};
 use crate::webhooks;
 
 /// The time for a response, in seconds.
@@ -107,7 +107,7 @@ pub(crate) fn open(
 
 /// `POST /_sandbox/disputes`: the holder of any card disputes `payment_intent`, in full or for an `amount`. With `inquiry=true` their
 /// bank only asks. Stripe has no such operation.
-pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form) -> Result<ApiResponse, Fault> {
+pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form) -> ApiResult {
     let intent = intents::find(tx, form.get("payment_intent").unwrap_or_default())?;
     let Some(intent) = intent.filter(|intent| intent.received() > 0) else {
         return Ok(invalid_param("payment_intent", "This PaymentIntent does not have a successful charge."));
@@ -122,19 +122,20 @@ pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form) -> Result<ApiRespons
 }
 
 /// `GET /v1/disputes`, or those of one intent with `payment_intent=`: newest first.
-pub(crate) fn list(tx: &Transaction<'_>, form: &Form) -> Result<ApiResponse, Fault> {
+pub(crate) fn list(tx: &Transaction<'_>, form: &Form) -> ApiResult {
     let list = form.get("payment_intent").map_or_else(|| Dispute::KIND.to_owned(), list_of);
     lists::page::<Dispute>(tx, &list, form, to_json)
 }
 
 /// `GET /v1/disputes/{id}`.
-pub(crate) fn retrieve(tx: &Transaction<'_>, id: &str) -> Result<ApiResponse, Fault> {
+pub(crate) fn retrieve(tx: &Transaction<'_>, id: &str) -> ApiResult {
     let dispute = tx.get::<Dispute>(&format!("dispute/{id}"))?;
-    Ok(dispute.map_or_else(|| not_found(404, "dispute", "dispute"), |found| ApiResponse::ok(to_json(&found))))
+    Ok(dispute
+        .map_or_else(|| not_found(404, "dispute", "dispute"), |dispute| ApiResponse::ok(to_json(&dispute))))
 }
 
 /// `POST /v1/disputes/{id}` with evidence, or without a form `POST /v1/disputes/{id}/close`, which accepts the loss.
-pub(crate) fn update(tx: &mut Transaction<'_>, id: &str, form: Option<&Form>) -> Result<ApiResponse, Fault> {
+pub(crate) fn update(tx: &mut Transaction<'_>, id: &str, form: Option<&Form>) -> ApiResult {
     let Some(mut dispute) = tx.get::<Dispute>(&format!("dispute/{id}"))? else {
         return Ok(not_found(404, "dispute", "dispute"));
     };

@@ -30,7 +30,7 @@ impl Default for Embedded {
             secret_key: Self::SECRET_KEY.to_owned(),
             publishable_key: "pk_test_embedded".to_owned(),
             webhook_secret: String::new(),
-            base_url: RwLock::new(BASE_URL.to_owned()),
+            base_url: BASE_URL.to_owned(),
             refund_delay: Duration::ZERO,
             target: RwLock::default(),
             request_done: tokio::sync::Notify::new(),

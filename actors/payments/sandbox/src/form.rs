@@ -25,8 +25,8 @@ impl Form {
 
     /// The value of `name`; `None` if it is empty.
     pub fn get(&self, name: &str) -> Option<&str> {
-        let found = self.pairs.iter().rev().find(|(have, _)| have == name);
-        found.map(|(_, value)| value.as_str()).filter(|value| !value.is_empty())
+        let pair = self.pairs.iter().rev().find(|(have, _)| have == name);
+        pair.map(|(_, value)| value.as_str()).filter(|value| !value.is_empty())
     }
 
     /// A number of minor units.

@@ -14,7 +14,7 @@ use crate::form::Form;
 use crate::intent_json::{error_json, to_json, unexpected};
 use crate::lists::{self, Listed};
 use crate::methods::{self, Method};
-use crate::response::{ApiResponse, invalid, invalid_param, not_found};
+use crate::response::{ApiResponse, ApiResult, invalid, invalid_param, not_found};
 use crate::{disputes, saved_cards, webhooks};
 
 /// The names of the lists.
@@ -100,14 +100,14 @@ impl Listed for Intent {
 }
 
 /// `GET /v1/payment_intents` or `/v1/setup_intents`: newest first. The filter `customer` is for the former.
-pub(crate) fn list(tx: &Transaction<'_>, kind: &str, form: &Form, base: &str) -> Result<ApiResponse, Fault> {
+pub(crate) fn list(tx: &Transaction<'_>, kind: &str, form: &Form, base: &str) -> ApiResult {
     let list =
         form.get("customer").map_or_else(|| kind.to_owned(), |customer| format!("{kind}-of-{customer}"));
     lists::page::<Intent>(tx, &list, form, |intent| to_json(intent, base))
 }
 
 /// `POST /v1/payment_intents`.
-pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form, base: &str) -> Result<ApiResponse, Fault> {
+pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form, base: &str) -> ApiResult {
     let Some(Ok(amount)) = form.integer("amount") else {
         return Ok(invalid_param("amount", "Missing required param, or not an integer: amount."));
     };
@@ -126,7 +126,7 @@ pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form, base: &str) -> Resul
 }
 
 /// `POST /v1/setup_intents`.
-pub(crate) fn create_setup(tx: &mut Transaction<'_>, form: &Form, base: &str) -> Result<ApiResponse, Fault> {
+pub(crate) fn create_setup(tx: &mut Transaction<'_>, form: &Form, base: &str) -> ApiResult {
     insert(tx, form, base, (0, String::new()), form.get("usage").or(Some("off_session")))
 }
 
@@ -136,7 +136,7 @@ fn insert(
     base: &str,
     (amount, currency): (i64, String),
     usage: Option<&str>,
-) -> Result<ApiResponse, Fault> {
+) -> ApiResult {
     let payment_method = form.get("payment_method");
     let customer = form.get("customer");
     if let Some(refused) = saved_cards::check(tx, form, customer)? {
@@ -201,12 +201,7 @@ pub(crate) fn indivisible(amount: i64, currency: &str) -> Option<ApiResponse> {
 }
 
 /// `POST /v1/payment_intents/{id}/confirm`.
-pub(crate) fn confirm(
-    tx: &mut Transaction<'_>,
-    id: &str,
-    form: &Form,
-    base: &str,
-) -> Result<ApiResponse, Fault> {
+pub(crate) fn confirm(tx: &mut Transaction<'_>, id: &str, form: &Form, base: &str) -> ApiResult {
     let Some(mut intent) = find(tx, id)? else { return Ok(not_found(404, "payment_intent", "intent")) };
     if let Some(refused) = saved_cards::check(tx, form, intent.customer.as_deref())? {
         return Ok(refused);
@@ -224,12 +219,7 @@ pub(crate) fn confirm(
 }
 
 /// `GET /v1/payment_intents/{id}`.
-pub(crate) fn retrieve(
-    tx: &Transaction<'_>,
-    id: &str,
-    form: &Form,
-    base: &str,
-) -> Result<ApiResponse, Fault> {
+pub(crate) fn retrieve(tx: &Transaction<'_>, id: &str, form: &Form, base: &str) -> ApiResult {
     match find(tx, id)? {
         Some(intent) => response(tx, &intent, form, base),
         None => Ok(not_found(404, "payment_intent", "intent")),
@@ -237,12 +227,7 @@ pub(crate) fn retrieve(
 }
 
 /// `POST /v1/payment_intents/{id}/cancel`.
-pub(crate) fn cancel(
-    tx: &mut Transaction<'_>,
-    id: &str,
-    form: &Form,
-    base: &str,
-) -> Result<ApiResponse, Fault> {
+pub(crate) fn cancel(tx: &mut Transaction<'_>, id: &str, form: &Form, base: &str) -> ApiResult {
     let Some(mut intent) = find(tx, id)? else { return Ok(not_found(404, "payment_intent", "intent")) };
     match intent.status {
         Status::RequiresPaymentMethod | Status::RequiresConfirmation | Status::RequiresAction => {}
@@ -276,11 +261,7 @@ pub(crate) fn decide(
     success: bool,
     base: &str,
 ) -> Result<Option<Intent>, Fault> {
-    let method = match &intent.payment_method {
-        Some(method) => methods::find(tx, method)?,
-        None => None,
-    };
-    let Some(method) = method else { return Ok(None) };
+    let Some(method) = methods::find_optional(tx, intent.payment_method.as_deref())? else { return Ok(None) };
     intent.action = None;
     if success {
         let decline = method.card.behaviour.decline(intent.is_setup());
@@ -307,17 +288,8 @@ fn save(tx: &mut Transaction<'_>, intent: &Intent) {
     tx.put(&format!("intent/{}", intent.id), intent);
 }
 
-fn confirm_now(
-    tx: &mut Transaction<'_>,
-    intent: &mut Intent,
-    form: &Form,
-    base: &str,
-) -> Result<ApiResponse, Fault> {
-    let method = match &intent.payment_method {
-        Some(method) => methods::find(tx, method)?,
-        None => None,
-    };
-    let Some(method) = method else {
+fn confirm_now(tx: &mut Transaction<'_>, intent: &mut Intent, form: &Form, base: &str) -> ApiResult {
+    let Some(method) = methods::find_optional(tx, intent.payment_method.as_deref())? else {
         return Ok(invalid("You cannot confirm this PaymentIntent: it has no payment method."));
     };
     if method.card.brand == "amex"
@@ -392,11 +364,10 @@ fn announce(tx: &mut Transaction<'_>, intent: &Intent, event: &str, base: &str) 
     webhooks::enqueue(tx, &format!("{}.{event}", intent.object()), &to_json(intent, base))
 }
 
-fn response(tx: &Transaction<'_>, intent: &Intent, form: &Form, base: &str) -> Result<ApiResponse, Fault> {
+fn response(tx: &Transaction<'_>, intent: &Intent, form: &Form, base: &str) -> ApiResult {
     let mut value = to_json(intent, base);
     if form.lists("expand", "payment_method")
-        && let Some(id) = &intent.payment_method
-        && let Some(method) = methods::find(tx, id)?
+        && let Some(method) = methods::find_optional(tx, intent.payment_method.as_deref())?
     {
         value["payment_method"] = methods::to_json(&method);
     }

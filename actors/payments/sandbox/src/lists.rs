@@ -3,11 +3,10 @@
 
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
-use store::Fault;
 
 use crate::database::Transaction;
 use crate::form::Form;
-use crate::response::{ApiResponse, invalid_param, not_found};
+use crate::response::{ApiResponse, ApiResult, invalid_param, not_found};
 
 /// The rows that are read at a time.
 const CHUNK: usize = 100;
@@ -39,13 +38,13 @@ pub(crate) fn page<T: Listed>(
     list: &str,
     form: &Form,
     to_json: impl Fn(&T) -> Value,
-) -> Result<ApiResponse, Fault> {
+) -> ApiResult {
     let limit = match form.integer("limit") {
         None => 10,
         Some(Ok(limit @ 1..=100)) => limit as usize,
         Some(_) => return Ok(invalid_param("limit", "This value must be between 1 and 100.")),
     };
-    let Some(created) = Period::of(form) else {
+    let Some(created) = Period::from_form(form) else {
         return Ok(invalid_param("created", "Invalid timestamp: must be an integer."));
     };
     let after = form.get("starting_after");
@@ -62,8 +61,8 @@ pub(crate) fn page<T: Listed>(
         };
         last = Some(row(list, object.sequence()));
     }
-    let mut found = Vec::new();
-    'chunks: while found.len() <= limit {
+    let mut objects = Vec::new();
+    'chunks: while objects.len() <= limit {
         let rows = tx.neighbours::<String>(&format!("{list}-list/"), last.as_deref(), newer, CHUNK)?;
         let Some((key, _)) = rows.last() else { break };
         last = Some(key.clone());
@@ -73,16 +72,16 @@ pub(crate) fn page<T: Listed>(
                 break 'chunks;
             }
             if (created.from..=created.to).contains(&object.created()) {
-                found.push(object);
+                objects.push(object);
             }
         }
     }
-    let has_more = found.len() > limit;
-    found.truncate(limit);
+    let has_more = objects.len() > limit;
+    objects.truncate(limit);
     if newer {
-        found.reverse();
+        objects.reverse();
     }
-    let data: Vec<Value> = found.iter().map(to_json).collect();
+    let data: Vec<Value> = objects.iter().map(to_json).collect();
     Ok(ApiResponse::ok(json!({"object": "list", "url": T::URL, "has_more": has_more, "data": data})))
 }
 
@@ -94,7 +93,7 @@ struct Period {
 
 impl Period {
     /// `None` if a bound is not a time.
-    fn of(form: &Form) -> Option<Self> {
+    fn from_form(form: &Form) -> Option<Self> {
         let bound = |name: &str| match form.integer(name) {
             None => Some(None),
             Some(Ok(secs)) => u64::try_from(secs).ok().map(Some),

@@ -7,7 +7,7 @@ use store::Fault;
 use crate::cards::Card;
 use crate::database::{Transaction, now_secs, random_id};
 use crate::form::Form;
-use crate::response::{ApiResponse, invalid_param, not_found};
+use crate::response::{ApiResponse, ApiResult, invalid_param, not_found};
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Method {
@@ -21,7 +21,7 @@ pub(crate) struct Method {
 }
 
 /// `POST /v1/payment_methods`, from a page, with the publishable key.
-pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form) -> Result<ApiResponse, Fault> {
+pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form) -> ApiResult {
     if form.get("type") != Some("card") {
         return Ok(invalid_param("type", "The sandbox bank knows cards only."));
     }
@@ -58,7 +58,7 @@ pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form) -> Result<ApiRespons
 }
 
 /// `GET /v1/payment_methods/{id}`.
-pub(crate) fn retrieve(tx: &Transaction<'_>, id: &str) -> Result<ApiResponse, Fault> {
+pub(crate) fn retrieve(tx: &Transaction<'_>, id: &str) -> ApiResult {
     Ok(find(tx, id)?.map_or_else(
         || not_found(404, "PaymentMethod", "payment_method"),
         |method| ApiResponse::ok(to_json(&method)),
@@ -79,6 +79,10 @@ pub(crate) fn find(tx: &Transaction<'_>, id: &str) -> Result<Option<Method>, Fau
         }));
     }
     tx.get(&format!("method/{id}"))
+}
+
+pub(crate) fn find_optional(tx: &Transaction<'_>, id: Option<&str>) -> Result<Option<Method>, Fault> {
+    id.map_or(Ok(None), |id| find(tx, id))
 }
 
 pub(crate) fn to_json(method: &Method) -> Value {

@@ -14,7 +14,7 @@ use crate::form::Form;
 use crate::intents::{self, Intent, Status};
 use crate::lists::{self, Listed};
 use crate::methods;
-use crate::response::{ApiResponse, invalid, invalid_param, not_found};
+use crate::response::{ApiResponse, ApiResult, invalid, invalid_param, not_found, refused};
 use crate::{disputes, webhooks};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -62,7 +62,7 @@ struct DueChange {
 }
 
 /// `POST /v1/refunds`.
-pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form, delay: Duration) -> Result<ApiResponse, Fault> {
+pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form, delay: Duration) -> ApiResult {
     let intent = match (form.get("payment_intent"), form.get("charge")) {
         (Some(id), None) => intents::find(tx, id)?,
         (None, Some(id)) => match tx.get::<Charge>(&format!("charge/{id}"))? {
@@ -78,9 +78,7 @@ pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form, delay: Duration) -> 
         return Ok(invalid("This PaymentIntent does not have a successful charge to refund."));
     };
     let Some(lost) = disputes::lost(tx, &intent.id)?.filter(|lost| *lost < intent.received()) else {
-        let message = "This charge has been charged back; cannot issue a refund.";
-        let error = json!({"type": "invalid_request_error", "code": "charge_disputed", "message": message});
-        return Ok(ApiResponse::error(400, error));
+        return Ok(refused("charge_disputed", "This charge has been charged back; cannot issue a refund."));
     };
     let left = (intent.received() - refunded(tx, &intent.id)? - lost).max(0);
     let amount = match form.integer("amount") {
@@ -89,18 +87,13 @@ pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form, delay: Duration) -> 
         Some(_) => return Ok(invalid_param("amount", "Invalid positive integer.")),
     };
     if left == 0 {
-        let code = "charge_already_refunded";
-        let message = "The charge has already been refunded.";
-        return Ok(ApiResponse::error(
-            400,
-            json!({"type": "invalid_request_error", "code": code, "message": message}),
-        ));
+        return Ok(refused("charge_already_refunded", "The charge has already been refunded."));
     }
     if amount > left {
         return Ok(invalid_param("amount", "Refund amount is greater than unrefunded amount on charge."));
     }
-    if let Some(refused) = intents::indivisible(amount, &intent.currency) {
-        return Ok(refused);
+    if let Some(error) = intents::indivisible(amount, &intent.currency) {
+        return Ok(error);
     }
     let behaviour = behaviour(tx, &intent, charge)?;
     let (status, later) = match behaviour {
@@ -132,13 +125,13 @@ pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form, delay: Duration) -> 
 }
 
 /// `GET /v1/refunds/{id}`.
-pub(crate) fn retrieve(tx: &Transaction<'_>, id: &str) -> Result<ApiResponse, Fault> {
+pub(crate) fn retrieve(tx: &Transaction<'_>, id: &str) -> ApiResult {
     let refund = tx.get::<Refund>(&format!("refund/{id}"))?;
     Ok(refund.map_or_else(|| not_found(404, "refund", "refund"), |refund| ApiResponse::ok(to_json(&refund))))
 }
 
 /// `GET /v1/refunds`, or those of one intent with `payment_intent=`: newest first.
-pub(crate) fn list(tx: &Transaction<'_>, form: &Form) -> Result<ApiResponse, Fault> {
+pub(crate) fn list(tx: &Transaction<'_>, form: &Form) -> ApiResult {
     let Some(intent) = form.get("payment_intent") else {
         return lists::page::<Refund>(tx, Refund::KIND, form, to_json);
     };
@@ -202,10 +195,7 @@ fn refunded(tx: &Transaction<'_>, intent: &str) -> Result<i64, Fault> {
 fn behaviour(tx: &Transaction<'_>, intent: &Intent, charge: &str) -> Result<Option<Behaviour>, Fault> {
     let charge = tx.get::<Charge>(&format!("charge/{charge}"))?;
     let method = charge.map(|charge| charge.payment_method).or_else(|| intent.payment_method.clone());
-    let method = match method {
-        Some(method) => methods::find(tx, &method)?,
-        None => None,
-    };
+    let method = methods::find_optional(tx, method.as_deref())?;
     Ok(method.map(|method| method.card.behaviour))
 }
 
@@ -220,10 +210,6 @@ pub(crate) fn to_json(refund: &Refund) -> Value {
         "metadata": refund.metadata,
         "payment_intent": refund.intent,
         "reason": refund.reason,
-        "status": match refund.status {
-            RefundStatus::Pending => "pending",
-            RefundStatus::Succeeded => "succeeded",
-            RefundStatus::Failed => "failed",
-        },
+        "status": refund.status,
     })
 }

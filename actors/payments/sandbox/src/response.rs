@@ -2,6 +2,9 @@
 
 use serde_json::{Value, json};
 
+/// The response to a request, unless the store has failed.
+pub(crate) type ApiResult = Result<ApiResponse, store::Fault>;
+
 /// A response.
 #[derive(Debug, Clone)]
 pub(crate) struct ApiResponse {
@@ -40,6 +43,11 @@ impl ApiResponse {
 /// An invalid request.
 pub(crate) fn invalid(message: &str) -> ApiResponse {
     ApiResponse::error(400, json!({"type": "invalid_request_error", "message": message}))
+}
+
+/// An invalid request whose error has a code.
+pub(crate) fn refused(code: &str, message: &str) -> ApiResponse {
+    ApiResponse::error(400, json!({"type": "invalid_request_error", "code": code, "message": message}))
 }
 
 /// An invalid parameter.

@@ -29,7 +29,7 @@ pub(crate) struct Bank {
     pub publishable_key: String,
     pub webhook_secret: String,
     /// The base URL of 3-D Secure pages.
-    pub base_url: RwLock<String>,
+    pub base_url: String,
     pub refund_delay: Duration,
     pub target: RwLock<Option<WebhookTarget>>,
     /// Notified after each request, because it may have stored events.
@@ -68,12 +68,11 @@ impl Endpoint for Api {
         let (before, after) = fault.map(Fault::delays).unwrap_or_default();
         tokio::time::sleep(before).await;
         let response = match fault {
-            Some(Fault::Error) => server_error(),
+            Some(Fault::Error | Fault::HangBefore(_)) => server_error(),
             Some(Fault::Down) => ApiResponse::empty(503),
             Some(Fault::RateLimited) => {
                 ApiResponse::error(429, serde_json::json!({"type": "rate_limit_error", "code": "rate_limit"}))
             }
-            Some(Fault::HangBefore(_)) => server_error(),
             Some(Fault::ErrorAfter) => {
                 self.handle(request).await;
                 server_error()
@@ -111,7 +110,7 @@ impl Bank {
         } else {
             Some(request.query.as_str())
         };
-        let base = self.base_url.read().unwrap_or_else(PoisonError::into_inner).clone();
+        let base = self.base_url.as_str();
         match (request.method.as_str(), path.as_slice()) {
             ("OPTIONS", ["v1", "payment_methods"]) => return Ok(cors(ApiResponse::empty(204))),
             ("GET", ["3ds", id, action]) => {
@@ -125,7 +124,7 @@ impl Bank {
                 let form = text.and_then(Form::read).unwrap_or_default();
                 let success = form.get("outcome") == Some("complete");
                 tx.act_for_owner_of(id)?;
-                let intent = intents::authenticated(tx, id, action, success, &base)?;
+                let intent = intents::authenticated(tx, id, action, success, base)?;
                 return Ok(intent.map_or_else(page::nothing_to_confirm, |intent| {
                     page::redirect_to_merchant(&intent, intent.status == intents::Status::Succeeded)
                 }));
@@ -161,23 +160,23 @@ impl Bank {
             return Ok(response);
         }
         let response = match (request.method.as_str(), path.as_slice()) {
-            ("POST", ["v1", "payment_intents"]) => intents::create(tx, &form, &base)?,
-            ("GET", ["v1", "payment_intents"]) => intents::list(tx, intents::PAYMENTS, &form, &base)?,
-            ("GET", ["v1", "setup_intents"]) => intents::list(tx, intents::SETUPS, &form, &base)?,
-            ("POST", ["v1", "setup_intents"]) => intents::create_setup(tx, &form, &base)?,
+            ("POST", ["v1", "payment_intents"]) => intents::create(tx, &form, base)?,
+            ("GET", ["v1", "payment_intents"]) => intents::list(tx, intents::PAYMENTS, &form, base)?,
+            ("GET", ["v1", "setup_intents"]) => intents::list(tx, intents::SETUPS, &form, base)?,
+            ("POST", ["v1", "setup_intents"]) => intents::create_setup(tx, &form, base)?,
             (_, ["v1", kind @ ("payment_intents" | "setup_intents"), id, ..])
                 if id.starts_with("seti_") != (*kind == "setup_intents") =>
             {
                 not_found(404, "intent", "intent")
             }
             ("GET", ["v1", "payment_intents" | "setup_intents", id]) => {
-                intents::retrieve(tx, id, &form, &base)?
+                intents::retrieve(tx, id, &form, base)?
             }
             ("POST", ["v1", "payment_intents" | "setup_intents", id, "confirm"]) => {
-                intents::confirm(tx, id, &form, &base)?
+                intents::confirm(tx, id, &form, base)?
             }
             ("POST", ["v1", "payment_intents" | "setup_intents", id, "cancel"]) => {
-                intents::cancel(tx, id, &form, &base)?
+                intents::cancel(tx, id, &form, base)?
             }
             ("POST", ["v1", "refunds"]) => refunds::create(tx, &form, self.refund_delay)?,
             ("GET", ["v1", "refunds"]) => refunds::list(tx, &form)?,

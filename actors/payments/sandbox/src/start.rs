@@ -167,7 +167,7 @@ impl Sandbox {
             secret_key: stored.secret_key.clone(),
             publishable_key: stored.publishable_key.clone(),
             webhook_secret: stored.webhook_secret.clone(),
-            base_url: RwLock::new(options.public_url.unwrap_or_else(|| base_url.clone())),
+            base_url: options.public_url.unwrap_or_else(|| base_url.clone()),
             refund_delay: options.refund_delay,
             target: RwLock::new(target),
             request_done: tokio::sync::Notify::new(),

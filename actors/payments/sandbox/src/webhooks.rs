@@ -2,7 +2,7 @@
 //! them.
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 use std::time::Duration;
 
 use hmac::{Hmac, KeyInit, Mac};
@@ -63,7 +63,7 @@ pub(crate) async fn deliver(bank: Arc<Bank>) {
         .build();
     let Ok(http) = http else { return tracing::error!("no HTTP client: webhooks are not delivered") };
     // The time of the next attempt and the number of attempts of each event; after a restart all are retried at once.
-    let tried: Mutex<BTreeMap<String, (u64, u32)>> = Mutex::default();
+    let mut tried: BTreeMap<String, (u64, u32)> = BTreeMap::new();
     let mut idle = false;
     loop {
         if idle {
@@ -88,8 +88,7 @@ pub(crate) async fn deliver(bank: Arc<Bank>) {
             continue;
         }
         let now = now_millis();
-        let ready =
-            |key: &String| tried.lock().is_ok_and(|tried| tried.get(key).is_none_or(|(at, _)| *at <= now));
+        let ready = |key: &String| tried.get(key).is_none_or(|(at, _)| *at <= now);
         let due = due.into_iter().filter(|(key, _)| ready(key)).filter_map(|(key, mut event)| {
             let target = accounts::take_endpoint(&mut event).or_else(|| first_target.clone())?;
             Some((key, event, target))
@@ -101,7 +100,6 @@ pub(crate) async fn deliver(bank: Arc<Bank>) {
             if double {
                 good &= send(&http, &target, &event).await;
             }
-            let Ok(mut tried) = tried.lock() else { return };
             if good {
                 tried.remove(&key);
                 delivered.push(key);
