@@ -34,6 +34,8 @@ use serde::{Deserialize, Serialize};
 use crate::index::Index;
 use gazetteer::Cities;
 
+/// The service of each [`group::handler`] in this crate.
+type ThisService = Search;
 type Turn<'a> = group::Turn<'a, Search>;
 
 /// The service.
@@ -95,7 +97,7 @@ impl Service for Search {
     const RULES: u32 = 2;
 
     fn apply(&self, turn: &mut Turn<'_>, command: Command) -> Result<Reply, Refusal> {
-        apply::apply(turn, command)
+        command.dispatch(self, turn)
     }
 
     fn fire(&self, _turn: &mut Turn<'_>, timer: Timer) {

@@ -11,7 +11,8 @@ use super::update_hotel;
 use crate::Turn;
 use crate::state::{HOTELS, PHOTO_FILES, PHOTOS};
 
-pub(super) fn add_photo(turn: &mut Turn<'_>, request: AddPhoto) -> Result<Vec<Photo>, Refusal> {
+#[group::handler]
+fn add_photo(turn: &mut Turn<'_>, request: AddPhoto) -> Result<Vec<Photo>, Refusal> {
     let AddPhoto { hotel, photo, files } = request;
     let (profile, mut photos) = open(turn, hotel)?;
     if photos.iter().any(|known| known.id == photo.id) {
@@ -40,7 +41,8 @@ pub(super) fn add_photo(turn: &mut Turn<'_>, request: AddPhoto) -> Result<Vec<Ph
     Ok(photos)
 }
 
-pub(super) fn update_photo(turn: &mut Turn<'_>, request: UpdatePhoto) -> Result<Vec<Photo>, Refusal> {
+#[group::handler]
+fn update_photo(turn: &mut Turn<'_>, request: UpdatePhoto) -> Result<Vec<Photo>, Refusal> {
     let UpdatePhoto { hotel, photo, alt_text, position, expect, subject } = request;
     let (profile, mut photos) = open(turn, hotel)?;
     let at = photos.iter().position(|known| known.id == photo).ok_or(Refusal::NoSuchPhoto)?;
@@ -64,7 +66,8 @@ pub(super) fn update_photo(turn: &mut Turn<'_>, request: UpdatePhoto) -> Result<
     Ok(photos)
 }
 
-pub(super) fn remove_photo(turn: &mut Turn<'_>, request: RemovePhoto) -> Result<Vec<Photo>, Refusal> {
+#[group::handler]
+fn remove_photo(turn: &mut Turn<'_>, request: RemovePhoto) -> Result<Vec<Photo>, Refusal> {
     let (profile, mut photos) = open(turn, request.hotel)?;
     if let Some(at) = photos.iter().position(|known| known.id == request.photo) {
         if request.expect.is_some_and(|version| version != photos[at].version) {

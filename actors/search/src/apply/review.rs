@@ -1,20 +1,20 @@
 //! Reviews: a new one waits until an operator publishes or rejects it, and the hotel can answer it.
 
 use contracts::search::{
-    AddReview, AnswerReview, InvalidReview, ModerateReview, REVIEW_ANSWER_CHARS_MAX, Refusal, Review,
-    ReviewAnswer, ReviewStatus,
+    AddReview, AnswerReview, EraseReview, HastenVacuum, InvalidReview, ModerateReview,
+    REVIEW_ANSWER_CHARS_MAX, Refusal, Review, ReviewAnswer, ReviewStatus,
 };
 use contracts::{may_at_all_hotels, scope, staff_may};
 use domain::text::is_blank;
 use domain::{HotelId, ReviewId};
-use protocol::Urgency;
 
 use super::update_hotel::note_hotel;
 use crate::Turn;
 use crate::reviews::{RATING_CHANGES, REVIEWS, StoredReview};
 use crate::state::HOTELS;
 
-pub(super) fn add_review(turn: &mut Turn<'_>, request: AddReview) {
+#[group::handler]
+fn add_review(turn: &mut Turn<'_>, request: AddReview) {
     let AddReview { reservation, hotel, stayed_until, content, at } = request;
     let id = ReviewId::of_stay(reservation);
     if turn.has(&REVIEWS, &id) {
@@ -32,7 +32,9 @@ pub(super) fn add_review(turn: &mut Turn<'_>, request: AddReview) {
     turn.put(&REVIEWS, &id, &review.into());
 }
 
-pub(super) fn erase_review(turn: &mut Turn<'_>, id: ReviewId, urgency: Urgency) {
+#[group::handler]
+fn erase_review(turn: &mut Turn<'_>, EraseReview { reservation, urgency }: EraseReview) {
+    let id = ReviewId::of_stay(reservation);
     let Ok(review) = find(turn, id) else { return };
     turn.remove(&REVIEWS, &id);
     if review.status == ReviewStatus::Published {
@@ -41,7 +43,13 @@ pub(super) fn erase_review(turn: &mut Turn<'_>, id: ReviewId, urgency: Urgency) 
     turn.request_vacuum(urgency);
 }
 
-pub(super) fn moderate_review(turn: &mut Turn<'_>, request: ModerateReview) -> Result<Review, Refusal> {
+#[group::handler]
+fn hasten_vacuum(turn: &mut Turn<'_>, _: HastenVacuum) {
+    turn.hasten_vacuum();
+}
+
+#[group::handler]
+fn moderate_review(turn: &mut Turn<'_>, request: ModerateReview) -> Result<Review, Refusal> {
     let ModerateReview { review: id, rejected_because } = request;
     if !may_at_all_hotels(turn.caller(), scope::HOTEL_WRITE) {
         return Err(Refusal::NotYourHotel);
@@ -75,7 +83,8 @@ fn record_rating_change(turn: &mut Turn<'_>, hotel: HotelId) {
     }
 }
 
-pub(super) fn answer_review(turn: &mut Turn<'_>, request: AnswerReview) -> Result<Review, Refusal> {
+#[group::handler]
+fn answer_review(turn: &mut Turn<'_>, request: AnswerReview) -> Result<Review, Refusal> {
     let AnswerReview { review: id, text } = request;
     let mut review = find(turn, id)?;
     if !staff_may(turn.caller(), review.hotel, scope::HOTEL_WRITE) {

@@ -1,8 +1,9 @@
 //! Stores a hotel that is new or has changed.
 
+use contracts::search::UpdateHotel;
 use domain::Hotel;
-use protocol::Timestamp;
 
+use super::update_as_of;
 use crate::reviews::rated;
 use crate::state::{HOTELS, NIGHTS, PHOTOS, StoredHotel, date_of, replaces, with_photos};
 use crate::{Note, Turn};
@@ -10,14 +11,15 @@ use crate::{Note, Turn};
 /// The maximum number of rows of nights of a hotel, far beyond the needs of its room types and the booking horizon.
 const ROWS_MAX: usize = 20_000;
 
-pub(super) fn update_hotel(turn: &mut Turn<'_>, profile: Hotel, at: Timestamp) {
+#[group::handler]
+fn update_hotel(turn: &mut Turn<'_>, UpdateHotel { hotel: profile, at }: UpdateHotel) {
     let id = profile.id;
-    if turn.get(&HOTELS, &id).is_some_and(|known| !replaces(at, known.at, turn.now())) {
-        return;
+    if turn.get(&HOTELS, &id).is_none_or(|known| replaces(at, known.at, turn.now())) {
+        let stored = StoredHotel { profile, at };
+        turn.put(&HOTELS, &id, &stored);
+        note_hotel(turn, stored.profile);
     }
-    let stored = StoredHotel { profile, at };
-    turn.put(&HOTELS, &id, &stored);
-    note_hotel(turn, stored.profile);
+    update_as_of(turn, at);
 }
 
 /// Updates the index after a change of the hotel, its photos or its rating.

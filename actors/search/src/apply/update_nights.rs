@@ -3,17 +3,19 @@
 
 use std::collections::BTreeMap;
 
-use contracts::search::Night;
+use contracts::search::{Night, ReplaceNights, TakenRooms, UpdateNights, UpdateTakenRooms};
 use domain::{Date, HotelId, RoomTypeId};
 use protocol::Timestamp;
 
+use super::update_as_of;
 use crate::state::{NIGHTS, PAST_DAYS_KEPT, StoredNight, date_of, replaces, row_of};
 use crate::{Note, Turn};
 
-type Of = (HotelId, RoomTypeId);
+type CalendarKey = (HotelId, RoomTypeId);
 
-pub(super) fn update_nights(turn: &mut Turn<'_>, of: Of, nights: Vec<(Date, Night)>, at: Timestamp) {
-    let mut rows = Rows::new(of);
+#[group::handler]
+fn update_nights(turn: &mut Turn<'_>, UpdateNights { hotel, room_type, nights, at }: UpdateNights) {
+    let mut rows = Rows::new((hotel, room_type));
     for (date, night) in nights {
         let stored = rows.night(turn, date);
         if replaces(at, stored.changed_at, turn.now()) {
@@ -24,28 +26,39 @@ pub(super) fn update_nights(turn: &mut Turn<'_>, of: Of, nights: Vec<(Date, Nigh
             stored.night.taken = night.taken;
             stored.taken_at = at;
         }
-        rows.changed(date);
+        rows.changed.push(date);
     }
     rows.write(turn);
+    update_as_of(turn, at);
 }
 
-pub(super) fn replace_nights(turn: &mut Turn<'_>, of: Of, nights: Vec<(Date, Night)>, at: Timestamp) {
-    let stored = turn.scan(&NIGHTS, &of, usize::MAX).into_iter().flat_map(|((_, _, row), nights)| {
-        nights.into_iter().map(move |stored| (date_of(row, stored.day), Night::default()))
-    });
+#[group::handler]
+fn replace_nights(turn: &mut Turn<'_>, ReplaceNights { hotel, room_type, nights, at }: ReplaceNights) {
+    let stored =
+        turn.scan(&NIGHTS, &(hotel, room_type), usize::MAX).into_iter().flat_map(|((_, _, row), nights)| {
+            nights.into_iter().map(move |stored| (date_of(row, stored.day), Night::default()))
+        });
     let all: BTreeMap<Date, Night> = stored.chain(nights).collect();
-    update_nights(turn, of, all.into_iter().collect(), at);
+    update_nights(turn, UpdateNights { hotel, room_type, nights: all.into_iter().collect(), at });
 }
 
-pub(super) fn update_taken_rooms(turn: &mut Turn<'_>, of: Of, from: Date, taken: &[u32], at: Timestamp) {
-    let mut rows = Rows::new(of);
+#[group::handler]
+fn update_taken_rooms(turn: &mut Turn<'_>, UpdateTakenRooms { changes }: &UpdateTakenRooms) {
+    for change in changes {
+        set_taken_rooms(turn, change);
+    }
+    update_as_of(turn, changes.iter().map(|change| change.at).max().unwrap_or_default());
+}
+
+fn set_taken_rooms(turn: &mut Turn<'_>, &TakenRooms { hotel, room_type, from, ref taken, at }: &TakenRooms) {
+    let mut rows = Rows::new((hotel, room_type));
     for (taken, day) in taken.iter().zip(0..) {
         let date = from.plus_days(day);
         let stored = rows.night(turn, date);
         if replaces(at, stored.taken_at, turn.now()) {
             stored.night.taken = *taken;
             stored.taken_at = at;
-            rows.changed(date);
+            rows.changed.push(date);
         }
     }
     rows.write(turn);
@@ -53,7 +66,7 @@ pub(super) fn update_taken_rooms(turn: &mut Turn<'_>, of: Of, from: Date, taken:
 
 /// The rows that a command changes, each read and written once.
 struct Rows {
-    of: Of,
+    key: CalendarKey,
     rows: BTreeMap<i32, Row>,
     changed: Vec<Date>,
 }
@@ -64,14 +77,14 @@ struct Row {
 }
 
 impl Rows {
-    fn new(of: Of) -> Self {
-        Self { of, rows: BTreeMap::new(), changed: Vec::new() }
+    fn new(key: CalendarKey) -> Self {
+        Self { key, rows: BTreeMap::new(), changed: Vec::new() }
     }
 
     fn night(&mut self, turn: &Turn<'_>, date: Date) -> &mut StoredNight {
         let (number, day) = row_of(date);
         let row = self.rows.entry(number).or_insert_with(|| {
-            let stored = turn.get(&NIGHTS, &(self.of.0, self.of.1, number));
+            let stored = turn.get(&NIGHTS, &(self.key.0, self.key.1, number));
             Row { new: stored.is_none(), nights: stored.unwrap_or_default() }
         });
         let place = row.nights.binary_search_by_key(&day, |stored| stored.day).unwrap_or_else(|place| {
@@ -83,12 +96,8 @@ impl Rows {
         &mut row.nights[place]
     }
 
-    fn changed(&mut self, date: Date) {
-        self.changed.push(date);
-    }
-
     fn write(mut self, turn: &mut Turn<'_>) {
-        let (hotel, room_type) = self.of;
+        let (hotel, room_type) = self.key;
         if self.changed.is_empty() {
             return;
         }
@@ -108,13 +117,13 @@ impl Rows {
         let nights = self.changed.iter().map(|date| night(*date)).collect();
         turn.note(Note::Nights { hotel, room_type, nights });
         if grown {
-            remove_past(turn, self.of);
+            remove_past(turn, self.key);
         }
     }
 }
 
 /// Removes past nights whenever a row is added, so that calendars do not grow without bound.
-fn remove_past(turn: &mut Turn<'_>, (hotel, room_type): Of) {
+fn remove_past(turn: &mut Turn<'_>, (hotel, room_type): CalendarKey) {
     const ROWS_AT_ONCE: usize = 4;
     let today = turn.now().seconds().div_euclid(86_400) as i32;
     let before = row_of(Date(today - PAST_DAYS_KEPT)).0;
