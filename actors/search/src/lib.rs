@@ -126,7 +126,7 @@ impl Service for Search {
     }
 
     fn opened(&self, view: &View<'_>) {
-        let index = Index::of_store(view, &self.cities);
+        let index = Index::from_store(view, &self.cities);
         *self.write() = index;
     }
 

@@ -8,8 +8,8 @@ use domain::Currency;
 use super::hotel::{CheapestOffer, IndexedHotel, SIZES};
 use super::stay_query::StayQuery;
 
-/// A hotel in a list: its number and position.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+/// A hotel in a list: its number and position. No two have the same position, so it alone orders them.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct ListedHotel {
     pub position: Position,
     pub number: u32,
@@ -30,7 +30,7 @@ pub(crate) struct CityHotels {
 
 impl CityHotels {
     /// Of these hotels with their numbers. Each order is sorted once: inserting the hotels one by one takes quadratic time.
-    pub(super) fn of(hotels: &[(&IndexedHotel, u32)]) -> Self {
+    pub(super) fn new(hotels: &[(&IndexedHotel, u32)]) -> Self {
         let mut city = Self::default();
         for &(hotel, number) in hotels {
             for sort in FIXED {
@@ -124,10 +124,7 @@ impl CityHotels {
     /// 0 for the currency of most hotels in the city, else a number derived from the currency.
     pub fn group_of(&self, currency: Currency) -> u32 {
         let usual = self.currencies.iter().max_by_key(|(code, count)| (**count, std::cmp::Reverse(**code)));
-        if usual.is_none_or(|(usual, _)| *usual == currency) {
-            return 0;
-        }
-        currency.code().bytes().fold(0, |number, letter| number << 8 | u32::from(letter))
+        currency_group(currency, usual.map(|(usual, _)| *usual))
     }
 
     /// The `count` cheapest hotels after a position, of those for which `priced` returns a total.
@@ -174,12 +171,20 @@ impl CityHotels {
 
     /// Checks that the orders contain exactly these hotels.
     pub fn violations(&self, hotels: &[(&IndexedHotel, u32)]) -> Vec<String> {
-        if *self == Self::of(hotels) {
+        if *self == Self::new(hotels) {
             Vec::new()
         } else {
             vec!["the orders of a city are not those of its hotels".into()]
         }
     }
+}
+
+/// [`Position::group`] of a hotel in a list by price.
+pub(crate) fn currency_group(currency: Currency, usual: Option<Currency>) -> u32 {
+    if usual.is_none_or(|usual| usual == currency) {
+        return 0;
+    }
+    currency.code().bytes().fold(0, |number, letter| number << 8 | u32::from(letter))
 }
 
 /// Orders that do not depend on the stay.
@@ -193,7 +198,7 @@ const ROUNDING: i64 = 64;
 struct Cheapest {
     count: usize,
     after: Option<Position>,
-    heap: BinaryHeap<ByPosition>,
+    heap: BinaryHeap<ListedHotel>,
 }
 
 impl Cheapest {
@@ -201,45 +206,22 @@ impl Cheapest {
         let behind = |listed: &ListedHotel| self.after.is_none_or(|after| listed.position > after);
         let Some(listed) = listed.filter(behind) else { return };
         if self.heap.len() < self.count {
-            self.heap.push(ByPosition(listed));
-        } else if self.heap.peek().is_some_and(|worst| listed.position < worst.0.position) {
+            self.heap.push(listed);
+        } else if self.heap.peek().is_some_and(|worst| listed.position < worst.position) {
             self.heap.pop();
-            self.heap.push(ByPosition(listed));
+            self.heap.push(listed);
         }
     }
 
     /// The greatest total that is still among the cheapest.
     fn worst(&self) -> i64 {
         let worst = self.heap.peek().filter(|_| self.heap.len() >= self.count);
-        worst.map_or(i64::MAX, |worst| worst.0.position.key)
+        worst.map_or(i64::MAX, |worst| worst.position.key)
     }
 
     fn sorted(self) -> Vec<ListedHotel> {
-        let mut found: Vec<ListedHotel> = self.heap.into_iter().map(|entry| entry.0).collect();
-        found.sort_unstable_by_key(|listed| listed.position);
-        found
-    }
-}
-
-/// Ordered by position, greatest first.
-struct ByPosition(ListedHotel);
-
-impl PartialEq for ByPosition {
-    fn eq(&self, other: &Self) -> bool {
-        self.0.position == other.0.position
-    }
-}
-
-impl Eq for ByPosition {}
-
-impl PartialOrd for ByPosition {
-    fn partial_cmp(&self, other: &Self) -> Option<std::cmp::Ordering> {
-        Some(self.cmp(other))
-    }
-}
-
-impl Ord for ByPosition {
-    fn cmp(&self, other: &Self) -> std::cmp::Ordering {
-        self.0.position.cmp(&other.0.position)
+        let mut cheapest = self.heap.into_vec();
+        cheapest.sort_unstable_by_key(|listed| listed.position);
+        cheapest
     }
 }

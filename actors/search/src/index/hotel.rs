@@ -129,7 +129,7 @@ pub(crate) struct Plan {
 }
 
 /// The cheapest offer for a stay.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct CheapestOffer {
     pub room: usize,
     pub plan: usize,

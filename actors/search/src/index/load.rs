@@ -38,7 +38,7 @@ impl HotelRows {
 
 impl Index {
     /// Builds the index from the store. Reading the rows takes as long as indexing them, so each has a thread.
-    pub fn of_store(view: &View<'_>, cities: &Cities) -> Self {
+    pub fn from_store(view: &View<'_>, cities: &Cities) -> Self {
         let mut index = Self { as_of: view.get(&AS_OF, &0).unwrap_or_default(), ..Self::default() };
         let mut namesakes = BTreeSet::new();
         std::thread::scope(|scope| {
@@ -54,7 +54,7 @@ impl Index {
                 }
             });
             for HotelRows { profile, nights } in batches.into_iter().flatten() {
-                let listing = Listing::of(cities, &profile);
+                let listing = Listing::new(cities, &profile);
                 let hotel = index.new_hotel(cities, &profile, &listing, nights);
                 let number = index.push(hotel);
                 namesakes.extend(index.places.set(number, profile.active.then_some(listing)));
@@ -68,7 +68,7 @@ impl Index {
             }
         }
         let listed = index.active_by_city(|_| true).into_iter();
-        index.cities = listed.map(|(city, hotels)| (city, CityHotels::of(&hotels))).collect();
+        index.cities = listed.map(|(city, hotels)| (city, CityHotels::new(&hotels))).collect();
         index
     }
 

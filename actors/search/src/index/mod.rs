@@ -21,13 +21,14 @@ use protocol::Timestamp;
 use crate::places::{CityKey, Listing, Places};
 use gazetteer::{Cities, CityRecord, Rank};
 
-pub(crate) use amenities::AmenityBits;
-pub(crate) use city::{CityHotels, ListedHotel};
+pub(crate) use amenities::{AmenityBits, AmenityFilter};
+pub(crate) use city::{CityHotels, ListedHotel, currency_group};
 pub(crate) use hotel::{CheapestOffer, IndexedHotel, Plan};
 pub(crate) use stay_query::StayQuery;
 use zones::Zones;
+pub(crate) use zones::local_date;
 
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(crate) struct Index {
     /// The number of a hotel is its position here. It does not change.
     hotels: Vec<IndexedHotel>,
@@ -42,22 +43,6 @@ pub(crate) struct Index {
     zones: Zones,
     /// Changes of reservations are reflected up to this time.
     pub as_of: Timestamp,
-}
-
-impl Default for Index {
-    fn default() -> Self {
-        Self {
-            hotels: Vec::new(),
-            numbers: BTreeMap::new(),
-            cities: BTreeMap::new(),
-            places: Places::default(),
-            records: BTreeMap::new(),
-            city_texts: BTreeMap::new(),
-            amenities: AmenityBits::default(),
-            zones: Zones::default(),
-            as_of: Timestamp(0),
-        }
-    }
 }
 
 impl Index {
@@ -139,7 +124,7 @@ impl Index {
 
     /// Sets a hotel and its calendar.
     pub fn set_hotel(&mut self, cities: &Cities, profile: &Hotel, nights: Vec<(RoomTypeId, Date, Night)>) {
-        let listing = Listing::of(cities, profile);
+        let listing = Listing::new(cities, profile);
         let hotel = self.new_hotel(cities, profile, &listing, nights);
         let number = match self.numbers.get(&profile.id) {
             Some(&number) => {

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use domain::Date;
 use jiff::tz::TimeZone;
+use protocol::Timestamp;
 
 #[derive(Debug)]
 pub(crate) struct Zones {
@@ -33,4 +35,10 @@ impl Zones {
     pub fn numbered(&self, number: u16) -> &TimeZone {
         &self.zones[usize::from(number)]
     }
+}
+
+/// The date in a zone at an instant.
+pub(crate) fn local_date(zone: &TimeZone, now: Timestamp) -> Date {
+    let now = jiff::Timestamp::from_millisecond(now.millis()).unwrap_or(jiff::Timestamp::UNIX_EPOCH);
+    zone.to_datetime(now).date().into()
 }

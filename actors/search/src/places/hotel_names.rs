@@ -119,10 +119,10 @@ impl HotelNames {
             let entry = self.entry(number)?;
             Some((entry.matches(text, &sought)?, Reverse(entry.merit), entry.name.len(), entry.id, number))
         });
-        let mut found: Vec<_> = matching.collect();
-        found.sort_unstable();
-        found.dedup();
-        found.into_iter().take(limit).map(|(how, .., number)| (number, how)).collect()
+        let mut ranked: Vec<_> = matching.collect();
+        ranked.sort_unstable();
+        ranked.dedup();
+        ranked.into_iter().take(limit).map(|(how, .., number)| (number, how)).collect()
     }
 
     /// The word with which the words of the fewest hotels begin.

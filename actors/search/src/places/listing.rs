@@ -63,7 +63,7 @@ pub(crate) struct Listing {
 }
 
 impl Listing {
-    pub fn of(cities: &Cities, hotel: &Hotel) -> Self {
+    pub fn new(cities: &Cities, hotel: &Hotel) -> Self {
         let position = (hotel.latitude, hotel.longitude);
         let city = cities.of_hotel(&hotel.city, &hotel.country, position.0, position.1);
         let is_domestic = |region: &Region| region.country() == hotel.country;

@@ -56,24 +56,24 @@ impl PlaceNames {
 
     /// The places with exactly this normalized name.
     pub fn exact(&self, name: &str) -> impl Iterator<Item = Named> {
-        self.below(name).take_while(move |(found, is_part, _)| found == name && !is_part).map(|key| key.2)
+        self.below(name).take_while(move |(known, is_part, _)| known == name && !is_part).map(|key| key.2)
     }
 
     /// The places of which a name or a later word begins with a normalized text; if there are none, those with similar names.
     pub fn inexact(&self, text: &str) -> Vec<(Named, CityMatchKind)> {
         let kind = |is_part: bool| if is_part { CityMatchKind::Word } else { CityMatchKind::Prefix };
-        let mut found: Vec<_> =
+        let mut places: Vec<_> =
             self.below(text).take(BEGINNINGS_MAX).map(|key| (key.2, kind(key.1))).collect();
-        if let Some(misspelling) = Misspelling::new(text).filter(|_| found.is_empty()) {
+        if let Some(misspelling) = Misspelling::new(text).filter(|_| places.is_empty()) {
             for beginning in misspelling.beginnings() {
                 let similar =
                     self.below(&beginning).take(SIMILAR_MAX).filter(|key| misspelling.resembles(&key.0));
-                found.extend(similar.map(|key| (key.2, CityMatchKind::Spelling)));
+                places.extend(similar.map(|key| (key.2, CityMatchKind::Spelling)));
             }
         }
         // The gazetteer completes the names of its cities.
-        found.retain(|(named, _)| !matches!(named, Named::City(_)));
-        found
+        places.retain(|(named, _)| !matches!(named, Named::City(_)));
+        places
     }
 
     fn below(&self, text: &str) -> impl Iterator<Item = &Key> {

@@ -33,7 +33,7 @@ pub(crate) struct Town {
 impl Town {
     /// The town that a hotel would form alone. `None` in a city of the gazetteer.
     pub fn of_one(cities: &Cities, listing: &Listing) -> Option<Self> {
-        let mut town = Self::of(listing.namesakes()?, &[(0, listing)]);
+        let mut town = Self::new(listing.namesakes()?, &[(0, listing)]);
         town.qualify(cities, &[]);
         town.hotels.clear();
         town.city.hotels = 0;
@@ -45,7 +45,7 @@ impl Town {
         Location { key: CityKey::Town(*id), id: *id, name: name.clone(), centre: (*latitude, *longitude) }
     }
 
-    fn of(namesakes: u64, hotels: &[(u32, &Listing)]) -> Self {
+    fn new(namesakes: u64, hotels: &[(u32, &Listing)]) -> Self {
         let listings = || hotels.iter().map(|(_, listing)| *listing);
         let first = hotels[0].1;
         let name = commonest(listings().map(|listing| town_name(&listing.town))).unwrap_or_default();
@@ -113,7 +113,7 @@ pub(super) fn form(cities: &Cities, namesakes: u64, mut hotels: Vec<(u32, &Listi
             members.extend(hotels.extract_if(.., |(_, other)| share_a_town(member, other)));
             next += 1;
         }
-        towns.push(Town::of(namesakes, &members));
+        towns.push(Town::new(namesakes, &members));
     }
     let regions: Vec<_> = towns.iter().map(|town| town.city.region.clone()).collect();
     for (own, town) in towns.iter_mut().enumerate() {

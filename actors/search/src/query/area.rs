@@ -6,13 +6,14 @@ use std::collections::BTreeMap;
 use contracts::search::{Circle, FindHotels, Position, Sort};
 use domain::Currency;
 
-use crate::index::{CheapestOffer, Index, ListedHotel};
+use super::rounds::Priced;
+use crate::index::{Index, ListedHotel, currency_group};
 
 /// The radii in which the nearest hotels of a place without hotels are sought, one after the other, in metres.
 const NEARBY_METRES: [f64; 3] = [30_000.0, 120_000.0, Circle::KM_MAX * 1_000.0];
 
 /// The price of a hotel and its cheapest offer; none if it does not match.
-pub(super) type Pass<'a> = &'a dyn Fn(u32) -> Option<(i64, Option<CheapestOffer>)>;
+pub(super) type Pass<'a> = &'a dyn Fn(u32) -> Priced;
 
 /// The first `count` of some hotels after the requested position. Around a `point`, the nearest ones are recommended.
 pub(super) fn page(
@@ -61,7 +62,7 @@ pub(super) fn nearest(index: &Index, point: (f64, f64), count: usize, pass: Pass
         let (numbers, _) = index.places.positions.within(point, metres);
         matching(index, &numbers, pass).take(count).collect()
     };
-    NEARBY_METRES.into_iter().map(within).find(|found| !found.is_empty()).unwrap_or_default()
+    NEARBY_METRES.into_iter().map(within).find(|hotels| !hotels.is_empty()).unwrap_or_default()
 }
 
 /// Prices are compared within a currency. Hotels in the most common one come first.
@@ -73,8 +74,7 @@ fn by_price(index: &Index, numbers: &[u32], pass: Pass<'_>) -> Vec<ListedHotel> 
     let priced = numbers.iter().filter_map(|&number| {
         let (key, offer) = pass(number)?;
         let hotel = index.numbered(number);
-        let code = hotel.currency.code().bytes().fold(0, |code, letter| code << 8 | u32::from(letter));
-        let group = if Some(hotel.currency) == usual { 0 } else { code };
+        let group = currency_group(hotel.currency, usual);
         Some(ListedHotel { position: Position { group, key, hotel: hotel.id }, number, offer })
     });
     priced.collect()

@@ -25,12 +25,12 @@ impl<'a> Deadlines<'a> {
 
     /// The earliest of the rooms of an offer.
     pub fn of_offer(&self, hotel: &IndexedHotel, offer: &CheapestOffer) -> Option<Timestamp> {
-        let first = self.of(hotel, hotel.offered(offer).1);
-        hotel.others(offer).map(|(_, plan)| self.of(hotel, plan)).fold(first, Ord::min)
+        let first = self.of_plan(hotel, hotel.offered(offer).1);
+        hotel.others(offer).map(|(_, plan)| self.of_plan(hotel, plan)).fold(first, Ord::min)
     }
 
     /// None without a stay, and if cancellation is not free any more.
-    pub fn of(&self, hotel: &IndexedHotel, plan: &Plan) -> Option<Timestamp> {
+    pub fn of_plan(&self, hotel: &IndexedHotel, plan: &Plan) -> Option<Timestamp> {
         let hours = plan.free_until_hours?;
         let start = match self.known.get() {
             Some((time, start)) if time == (hotel.zone, hotel.check_in) => start,

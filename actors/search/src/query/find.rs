@@ -9,7 +9,7 @@ use super::deadlines::Deadlines;
 use super::page::{Page, PageHotel, PageOffer};
 use super::place::Place;
 use super::rounds::Rounds;
-use super::select::{from, select};
+use super::select::{lowest_price, select};
 use crate::index::{Index, ListedHotel};
 use crate::rest::{Destination, OtherRoom};
 
@@ -23,7 +23,7 @@ pub(super) fn find(
 ) -> Result<FoundHotels, Refusal> {
     let selected = select(now, index, cities, request, rounds)?;
     let deadlines = Deadlines::new(now, index, request);
-    let found = |listed: &ListedHotel| {
+    let to_hotel = |listed: &ListedHotel| {
         let hotel = index.numbered(listed.number);
         let offer = listed.offer.map(|offer| {
             let (room, plan) = hotel.offered(&offer);
@@ -60,15 +60,15 @@ pub(super) fn find(
             photos: shown.photos.clone(),
             translations: shown.translations.clone(),
             currency: hotel.currency,
-            from: from(hotel, request, &request.children).unwrap_or_default(),
+            from: lowest_price(hotel, request).unwrap_or_default(),
             offer,
             demo: shown.demo,
         }
     };
     Ok(FoundHotels {
         city: selected.place.describe(index, cities),
-        hotels: selected.hotels.iter().map(found).collect(),
-        nearby: selected.nearby.iter().map(found).collect(),
+        hotels: selected.hotels.iter().map(to_hotel).collect(),
+        nearby: selected.nearby.iter().map(to_hotel).collect(),
         next: selected.next,
         is_incomplete: selected.place.is_incomplete(),
         as_of: rounds.as_of(index),
@@ -111,7 +111,7 @@ pub(super) fn page<'a>(
         PageHotel {
             text: hotel.text_from(selected.origin),
             currency: hotel.currency,
-            from: from(hotel, request, &request.children).unwrap_or_default(),
+            from: lowest_price(hotel, request).unwrap_or_default(),
             offer,
         }
     };

@@ -72,7 +72,7 @@ pub(crate) fn query(
         }
         Query::GetCity(request) => {
             let index = &search.read();
-            Ok(Answer::Cities(vec![Place::of(index, cities, &request.city, &[])?.describe(index, cities)]))
+            Ok(Answer::Cities(vec![Place::find(index, cities, &request.city, &[])?.describe(index, cities)]))
         }
         Query::CheckUpload(request) => photos::check_upload(view, caller, &request).map(Answer::from),
         Query::ListPhotos(request) => Ok(photos::list(view, &request).into()),
@@ -150,7 +150,7 @@ fn hotel(view: &View<'_>, index: &Index, cities: &Cities, id: HotelId) -> Result
     // The store may be one turn ahead of the index.
     let known = index.hotel(id).ok_or(Refusal::NoSuchHotel)?;
     // A hotel that is not active may be the only one of its town.
-    let alone = || Town::of_one(cities, &Listing::of(cities, &stored.profile)).map(|town| town.city);
+    let alone = || Town::of_one(cities, &Listing::new(cities, &stored.profile)).map(|town| town.city);
     let city = index.describe_key(cities, known.city).or_else(alone).ok_or(Refusal::NoSuchHotel)?;
     let uploaded = view.get(&PHOTOS, &id).unwrap_or_default();
     let details = HotelDetails {

@@ -23,8 +23,8 @@ pub(super) fn file(view: &View<'_>, request: &GetPhotoFile) -> Result<PhotoFile,
     // `scan_after` excludes the given key.
     let before = (photo, width.saturating_sub(1));
     let wide_enough = view.scan_after(&PHOTO_FILES, &photo, &before, false).next();
-    let found = wide_enough.or_else(|| view.scan_back(&PHOTO_FILES, &photo).next());
-    let ((_, width), jpeg) = found.ok_or(Refusal::NoSuchPhoto)?;
+    let file = wide_enough.or_else(|| view.scan_back(&PHOTO_FILES, &photo).next());
+    let ((_, width), jpeg) = file.ok_or(Refusal::NoSuchPhoto)?;
     Ok(PhotoFile { width, jpeg })
 }
 

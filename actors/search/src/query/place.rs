@@ -23,7 +23,7 @@ pub(super) enum Place {
 
 impl Place {
     /// The place with an id or a whole name. Any other text selects none: it may be the name of a place that is not known.
-    pub fn of(
+    pub fn find(
         index: &Index,
         cities: &Cities,
         name: &CityName,
@@ -53,8 +53,11 @@ impl Place {
             return Some(Self::City(city));
         }
         let text = normalize(text);
-        let (regions, towns): (Vec<_>, Vec<_>) =
-            finder.exact(&text).into_iter().map(|found| found.city).partition(|city| city.kind.is_region());
+        let (regions, towns): (Vec<_>, Vec<_>) = finder
+            .exact(&text)
+            .into_iter()
+            .map(|place| place.city)
+            .partition(|city| city.kind.is_region());
         let region = regions.into_iter().next();
         if let Some(town) = towns.into_iter().min_by_key(|town| Reverse(town.hotels)) {
             // `California` is the state rather than the village in Norfolk.
@@ -152,10 +155,10 @@ fn unknown(finder: &Finder<'_>, text: &str) -> Refusal {
     let similar = if text.trim().is_empty() { Vec::new() } else { finder.places(text, CANDIDATES) };
     let candidates: Vec<_> = similar
         .iter()
-        .map(|found| CityCandidate {
-            id: found.city.id,
-            kind: found.city.kind,
-            full_name: found.city.full_name.to_string(),
+        .map(|similar| CityCandidate {
+            id: similar.city.id,
+            kind: similar.city.kind,
+            full_name: similar.city.full_name.to_string(),
         })
         .collect();
     if candidates.is_empty() { Refusal::NoSuchCity } else { Refusal::UncertainCity { candidates } }

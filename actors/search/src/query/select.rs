@@ -13,7 +13,7 @@ use super::deadlines::Deadlines;
 use super::place::Place;
 use super::rounds::{Priced, Rounds};
 use super::{LIMIT_MAX, area};
-use crate::index::{CityHotels, Index, IndexedHotel, ListedHotel, StayQuery};
+use crate::index::{AmenityFilter, CityHotels, Index, IndexedHotel, ListedHotel, StayQuery, local_date};
 
 /// The hotels of a page.
 pub(super) struct Selected {
@@ -60,7 +60,7 @@ pub(super) fn select(
 ) -> Result<Selected, Refusal> {
     check_party(u32::from(request.guests), u32::from(request.rooms))?;
     check_children(request.guests.into(), &request.children)?;
-    let place = Place::of(index, cities, &request.city, &request.languages)?;
+    let place = Place::find(index, cities, &request.city, &request.languages)?;
     let bookable = match request.stay {
         Some(stay) => is_bookable(stay, place.time_zone(), now)?,
         None => true,
@@ -113,39 +113,31 @@ fn is_bookable(stay: StayDates, zone: &str, now: Timestamp) -> Result<bool, Refu
 
 /// The current local date.
 pub(super) fn today(zone: &str, now: Timestamp) -> Date {
-    let zone = TimeZone::get(zone).unwrap_or(TimeZone::UTC);
-    let now = jiff::Timestamp::from_millisecond(now.millis()).unwrap_or(jiff::Timestamp::UNIX_EPOCH);
-    zone.to_datetime(now).date().into()
+    local_date(&TimeZone::get(zone).unwrap_or(TimeZone::UTC), now)
 }
 
 /// The conditions for a hotel to be listed.
 struct HotelFilter<'a> {
     index: &'a Index,
     request: &'a FindHotels,
-    /// The age of each child among the guests.
-    children: &'a [u8],
     query: Option<StayQuery>,
     /// Bit n: hotels with n stars are listed.
     stars: u8,
-    amenity_bits: u128,
-    other_amenities: Vec<String>,
+    amenities: AmenityFilter,
     /// Set if only offers with free cancellation are listed.
     deadlines: Option<Deadlines<'a>>,
 }
 
 impl<'a> HotelFilter<'a> {
     fn new(now: Timestamp, index: &'a Index, request: &'a FindHotels) -> Self {
-        let amenities = index.amenities().filter(&request.amenities);
         let stars = request.stars.iter().filter(|stars| **stars < 8).fold(0, |bits, stars| bits | 1 << stars);
         let (guests, rooms) = party(request);
         Self {
             index,
             request,
-            children: &request.children,
             query: request.stay.map(|stay| StayQuery::new(stay, guests, &request.children, rooms, now)),
             stars: if request.stars.is_empty() { u8::MAX } else { stars },
-            amenity_bits: amenities.bits,
-            other_amenities: amenities.others,
+            amenities: index.amenities().filter(&request.amenities),
             deadlines: request.free_cancellation.then(|| Deadlines::new(now, index, request)),
         }
     }
@@ -183,8 +175,8 @@ impl<'a> HotelFilter<'a> {
     fn pass(&self, number: u32, rounds: &Rounds) -> Priced {
         let hotel = self.index.numbered(number);
         let suits = 1u8.checked_shl(u32::from(hotel.stars)).is_some_and(|bit| self.stars & bit != 0)
-            && hotel.amenity_bits & self.amenity_bits == self.amenity_bits
-            && self.other_amenities.iter().all(|amenity| hotel.description.amenities.contains(amenity));
+            && hotel.amenity_bits & self.amenities.bits == self.amenities.bits
+            && self.amenities.others.iter().all(|amenity| hotel.description.amenities.contains(amenity));
         if !suits {
             return None;
         }
@@ -196,11 +188,11 @@ impl<'a> HotelFilter<'a> {
         let (price, offer) = match (&self.query, &self.deadlines) {
             (Some(query), None) => hotel.cheapest(query).map(|offer| (offer.total, Some(offer)))?,
             (Some(query), Some(deadlines)) => {
-                let offer = hotel.cheapest_with(query, |plan| deadlines.of(hotel, plan).is_some())?;
+                let offer = hotel.cheapest_with(query, |plan| deadlines.of_plan(hotel, plan).is_some())?;
                 (offer.total, Some(offer))
             }
             (None, Some(_)) if !self.is_ever_free(hotel) => return None,
-            (None, _) => (from(hotel, self.request, self.children)?, None),
+            (None, _) => (lowest_price(hotel, self.request)?, None),
         };
         let dear = self.request.price_max.is_some_and(|most| price > most);
         let cheap = self.request.price_min.is_some_and(|least| price < least);
@@ -210,14 +202,14 @@ impl<'a> HotelFilter<'a> {
     /// Whether a rate plan allows free cancellation, for searches without a stay.
     fn is_ever_free(&self, hotel: &IndexedHotel) -> bool {
         let (guests, rooms) = party(self.request);
-        hotel.has_plan(guests, rooms, self.children, |plan| plan.free_until_hours.is_some())
+        hotel.has_plan(guests, rooms, &self.request.children, |plan| plan.free_until_hours.is_some())
     }
 }
 
 /// The lowest price of one night.
-pub(super) fn from(hotel: &IndexedHotel, request: &FindHotels, children: &[u8]) -> Option<i64> {
+pub(super) fn lowest_price(hotel: &IndexedHotel, request: &FindHotels) -> Option<i64> {
     let (guests, rooms) = party(request);
-    hotel.from(guests, rooms, children)
+    hotel.from(guests, rooms, &request.children)
 }
 
 /// The numbers of guests and rooms.

@@ -1,6 +1,6 @@
 //! The response for a city.
 
-use contracts::search as found;
+use contracts::search;
 use poem_openapi::{Enum, Object};
 use serde::Serialize;
 
@@ -33,8 +33,8 @@ pub struct City {
     pub hotel_count: u32,
 }
 
-impl From<found::City> for City {
-    fn from(city: found::City) -> Self {
+impl From<search::City> for City {
+    fn from(city: search::City) -> Self {
         Self {
             id: city.api_id(),
             name: (*city.name).to_owned(),
@@ -53,7 +53,7 @@ impl From<found::City> for City {
 
 /// How a city matches a text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[oai(rename_all = "snake_case", remote = "found::CityMatchKind")]
+#[oai(rename_all = "snake_case", remote = "search::CityMatchKind")]
 pub enum CityMatchKind {
     /// The text is a name of the city.
     Name,
@@ -81,9 +81,9 @@ pub struct CityMatch {
     pub matched_by: CityMatchKind,
 }
 
-impl From<found::CityMatch> for CityMatch {
-    fn from(found: found::CityMatch) -> Self {
-        let matched_by = found.kind.into();
-        Self { city: City::from(found.city), matched_name: (*found.name).to_owned(), matched_by }
+impl From<search::CityMatch> for CityMatch {
+    fn from(matched: search::CityMatch) -> Self {
+        let matched_by = matched.kind.into();
+        Self { city: City::from(matched.city), matched_name: (*matched.name).to_owned(), matched_by }
     }
 }

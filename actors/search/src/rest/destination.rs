@@ -1,6 +1,6 @@
 //! Destinations in requests and responses.
 
-use contracts::search::{self as found, Circle, CityName};
+use contracts::search::{self, Circle, CityName};
 use edge::ApiError;
 use poem_openapi::{Enum, Object};
 use serde::Serialize;
@@ -43,8 +43,8 @@ pub struct Destination {
     pub hotel_count: Option<u32>,
 }
 
-impl From<&found::City> for Destination {
-    fn from(place: &found::City) -> Self {
+impl From<&search::City> for Destination {
+    fn from(place: &search::City) -> Self {
         let is_region = place.kind.is_region();
         Self {
             kind: if is_region { DestinationKind::Region } else { DestinationKind::City },
@@ -59,11 +59,11 @@ impl From<&found::City> for Destination {
     }
 }
 
-impl From<found::Destination> for Destination {
-    fn from(found: found::Destination) -> Self {
-        match found {
-            found::Destination::Place(place) => Self::from(&place.city),
-            found::Destination::Hotel(hotel) => Self {
+impl From<search::Destination> for Destination {
+    fn from(matched: search::Destination) -> Self {
+        match matched {
+            search::Destination::Place(place) => Self::from(&place.city),
+            search::Destination::Hotel(hotel) => Self {
                 kind: DestinationKind::Hotel,
                 id: hotel.id.to_string(),
                 name: hotel.name.to_string(),

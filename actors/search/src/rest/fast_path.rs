@@ -33,22 +33,22 @@ struct Parameters {
 
 impl Parameters {
     /// `None` if a parameter is rare, repeated or invalid.
-    fn of(request: &PlainRequest<'_>) -> Option<Self> {
-        let mut found = Self::default();
+    fn parse(request: &PlainRequest<'_>) -> Option<Self> {
+        let mut parameters = Self::default();
         for (name, value) in request.parameters() {
             match &*name {
-                "city" => edge::set_once(&mut found.city, city(&value))?,
-                "check_in" => edge::set_once(&mut found.check_in, value.parse().ok())?,
-                "check_out" => edge::set_once(&mut found.check_out, value.parse().ok())?,
-                "guests" => edge::set_once(&mut found.guests, number(&value, 1000))?,
-                "rooms" => edge::set_once(&mut found.rooms, number(&value, 50))?,
-                "sort" => edge::set_once(&mut found.sort, Order::parse_from_parameter(&value).ok())?,
-                "limit" => edge::set_once(&mut found.limit, Limit::parse_from_parameter(&value).ok())?,
-                "cursor" => edge::set_once(&mut found.cursor, value.parse().ok())?,
+                "city" => edge::set_once(&mut parameters.city, city(&value))?,
+                "check_in" => edge::set_once(&mut parameters.check_in, value.parse().ok())?,
+                "check_out" => edge::set_once(&mut parameters.check_out, value.parse().ok())?,
+                "guests" => edge::set_once(&mut parameters.guests, number(&value, 1000))?,
+                "rooms" => edge::set_once(&mut parameters.rooms, number(&value, 50))?,
+                "sort" => edge::set_once(&mut parameters.sort, Order::parse_from_parameter(&value).ok())?,
+                "limit" => edge::set_once(&mut parameters.limit, Limit::parse_from_parameter(&value).ok())?,
+                "cursor" => edge::set_once(&mut parameters.cursor, value.parse().ok())?,
                 _ => return None,
             }
         }
-        Some(found)
+        Some(parameters)
     }
 }
 
@@ -64,7 +64,7 @@ fn number(text: &str, most: u16) -> Option<u16> {
 impl edge::FastPath for Shared {
     fn answer<'a>(&'a self, request: &PlainRequest<'_>, caller: Caller) -> Option<FastAnswer<'a>> {
         let Parameters { city, check_in, check_out, guests, rooms, sort, limit, cursor } =
-            Parameters::of(request)?;
+            Parameters::parse(request)?;
         let rooms = rooms.unwrap_or(1);
         let search = FindHotels {
             city: city?,

@@ -32,7 +32,7 @@ pub use fast_path::{LIST_HOTELS, fast_path};
 pub use hotel::HotelProfile;
 pub(crate) use list::{CheapestOffer, OtherRoom, kilometres, rating};
 pub use list::{HotelItem, HotelList};
-pub use photos::{PhotosApi, UPLOAD_BYTES_MAX, UPLOAD_PATH};
+pub use photos::{UPLOAD_BYTES_MAX, UPLOAD_PATH};
 
 #[derive(Tags)]
 enum Tag {
@@ -70,8 +70,8 @@ struct Api(Shared);
 
 /// The API of search, for `src/services/lib.rs`.
 pub fn api(client: group::Client, cursors: Cursors) -> impl OpenApi + 'static {
-    let shared = Shared { client: client.clone(), cursors: cursors.clone() };
-    (Api(shared.clone()), prices::Api(shared.clone()), reviews::Api(shared), PhotosApi { client, cursors })
+    let shared = Shared { client, cursors };
+    (Api(shared.clone()), prices::Api(shared.clone()), reviews::Api(shared.clone()), photos::Api(shared))
 }
 
 impl Shared {
@@ -132,7 +132,7 @@ impl Api {
         let languages = languages(&accept_language);
         let page = Suggestions::new(&self.0.cursors, &("listCities", &text, &languages), limit.0, cursor.0)?;
         let cities = self.0.call(&caller, SuggestCities { text, limit: page.wanted(), languages }).await?;
-        Ok(Json(page.of(cities.into_iter().map(CityMatch::from), |found| &found.city.id)))
+        Ok(Json(page.into_page(cities.into_iter().map(CityMatch::from), |listed| &listed.city.id)))
     }
 
     /// List destinations
@@ -157,9 +157,9 @@ impl Api {
         let languages = languages(&accept_language);
         let page =
             Suggestions::new(&self.0.cursors, &("listDestinations", &text, &languages), limit.0, cursor.0)?;
-        let found =
+        let matches =
             self.0.call(&caller, SuggestDestinations { text, limit: page.wanted(), languages }).await?;
-        Ok(Json(page.of(found.into_iter().map(Destination::from), |destination| &destination.id)))
+        Ok(Json(page.into_page(matches.into_iter().map(Destination::from), |listed| &listed.id)))
     }
 
     /// List hotels of a place
@@ -356,7 +356,7 @@ mod tests {
                 Api,
                 prices::Api,
                 reviews::Api,
-                PhotosApi,
+                photos::Api,
             )>("search", "Search");
         let document = documents.of("search").expect("added above");
         assert_eq!(edge::lint_document(&document), Vec::<String>::new());

@@ -3,8 +3,7 @@
 use api_types::{Creation, Scoped, Update, id, scope};
 use contracts::reservations::{self, GetManagedHotel};
 use contracts::search::{
-    AltText, CheckUpload, ListPhotos, Photo, PhotoPosition, PhotoSubject, Refusal, RemovePhoto, Search,
-    UpdatePhoto,
+    AltText, CheckUpload, ListPhotos, Photo, PhotoPosition, PhotoSubject, Refusal, RemovePhoto, UpdatePhoto,
 };
 use data_encoding::BASE64;
 use domain::{HotelId, PhotoId, RoomTypeId};
@@ -15,10 +14,9 @@ use edge::{
 use input::{Code, Faults, Input, Shape, Value};
 use poem_openapi::param::Query;
 use poem_openapi::{Object, OpenApi};
-use protocol::Variant;
 use use_cases::photos::{self, FILE_BYTES_MAX, Upload};
 
-use super::{Tag, problem};
+use super::{Shared, Tag, problem};
 
 /// The path of uploads, whose bodies may be larger than others.
 pub const UPLOAD_PATH: &str = "/v1/hotels/:hotel_id/photos";
@@ -26,11 +24,7 @@ pub const UPLOAD_PATH: &str = "/v1/hotels/:hotel_id/photos";
 pub const UPLOAD_BYTES_MAX: usize = FILE_BYTES_MAX / 3 * 4 + 4096;
 
 /// The operations.
-#[derive(Debug)]
-pub struct PhotosApi {
-    pub(super) client: group::Client,
-    pub(super) cursors: edge::Cursors,
-}
+pub(super) struct Api(pub Shared);
 
 /// A photo that staff has uploaded.
 #[derive(Debug, Clone, Object)]
@@ -125,18 +119,10 @@ impl From<Photo> for HotelPhoto {
     }
 }
 
-impl PhotosApi {
-    async fn call<M: Variant<Contract = Search>>(
-        &self,
-        call: &group::Call,
-        request: M,
-    ) -> Result<M::Reply, ApiError> {
-        self.client.call(call, request).await.map_err(|failure| edge::api_error(failure, problem))
-    }
-
+impl Api {
     /// Refuses callers who do not work for the hotel, before any work is done: preparing a photo takes a second.
     async fn authorize(&self, caller: &SignedIn, hotel: HotelId) -> Result<(), ApiError> {
-        let managed = self.client.call(&caller.call(), GetManagedHotel { hotel }).await;
+        let managed = self.0.client.call(&caller.call(), GetManagedHotel { hotel }).await;
         let refused = |refusal| match refusal {
             reservations::Refusal::NoSuchHotel => problem(Refusal::NoSuchHotel),
             _ => problem(Refusal::NotYourHotel),
@@ -151,13 +137,13 @@ fn subject(room_type_id: Option<RoomTypeId>) -> PhotoSubject {
 }
 
 /// One of the photos, as it is stored now.
-fn found(photos: Vec<Photo>, id: domain::PhotoId) -> Result<Photo, ApiError> {
+fn find_photo(photos: Vec<Photo>, id: domain::PhotoId) -> Result<Photo, ApiError> {
     let photo = photos.into_iter().find(|photo| photo.id == id);
     photo.ok_or_else(|| ApiError::not_found("The hotel has no such photo."))
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Photos")]
-impl PhotosApi {
+impl Api {
     /// List the photos of a hotel
     ///
     /// In their order, without those of other servers, which the hotel names itself.
@@ -170,8 +156,8 @@ impl PhotosApi {
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<HotelPhoto>>, ApiError> {
         self.authorize(&caller, hotel).await?;
-        let photos = self.call(&caller.call(), ListPhotos { hotel }).await?;
-        Ok(Json(paging.page(&self.cursors, limit.0, photos, |photo| photo.id)?.map(HotelPhoto::from)))
+        let photos = self.0.call(&caller, ListPhotos { hotel }).await?;
+        Ok(Json(paging.page(&self.0.cursors, limit.0, photos, |photo| photo.id)?.map(HotelPhoto::from)))
     }
 
     /// Add a photo to a hotel
@@ -186,12 +172,12 @@ impl PhotosApi {
         new: Unread<Creation<HotelPhotoCreate>>,
     ) -> Result<Created<HotelPhoto>, ApiError> {
         self.authorize(&caller, hotel).await?;
-        self.call(&caller.call(), CheckUpload { hotel }).await?;
+        self.0.call(&caller, CheckUpload { hotel }).await?;
         let HotelPhotoCreate { image: file, alt_text, room_type_id, logo } =
             api_types::read_body(new).await?;
         let subject = if logo { PhotoSubject::Logo } else { subject(room_type_id) };
         let call = caller.call();
-        let added = photos::add(&self.client, &call, Upload { hotel, file, alt_text, subject }).await;
+        let added = photos::add(&self.0.client, &call, Upload { hotel, file, alt_text, subject }).await;
         let photo = added.map_err(|failure| edge::api_error(failure, problem))?.map_err(|error| {
             ApiError::unprocessable(
                 "/image",
@@ -214,7 +200,7 @@ impl PhotosApi {
         #[oai(name = "photo_id")] id::Path(id): id::Path<PhotoId>,
     ) -> Result<WithETag<HotelPhoto>, ApiError> {
         self.authorize(&caller, hotel).await?;
-        let photo = found(self.call(&caller.call(), ListPhotos { hotel }).await?, id)?;
+        let photo = find_photo(self.0.call(&caller, ListPhotos { hotel }).await?, id)?;
         Ok(WithETag::new(photo.version.into(), photo.into()))
     }
 
@@ -234,7 +220,7 @@ impl PhotosApi {
         let (alt_text, position) = (change.sent("alt_text", alt_text), change.sent("position", position));
         let subject = change.sent("room_type_id", subject(room_type_id));
         let request = UpdatePhoto { hotel, photo, alt_text, position, expect, subject };
-        let changed = found(self.call(&caller.call(), request).await?, photo)?;
+        let changed = find_photo(self.0.call(&caller, request).await?, photo)?;
         Ok(WithETag::new(changed.version.into(), changed.into()))
     }
 
@@ -249,7 +235,7 @@ impl PhotosApi {
         #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         #[oai(name = "photo_id")] id::Path(photo): id::Path<PhotoId>,
     ) -> Result<NoContent, ApiError> {
-        self.call(&caller.call(), RemovePhoto { hotel, photo, expect }).await?;
+        self.0.call(&caller, RemovePhoto { hotel, photo, expect }).await?;
         Ok(NoContent)
     }
 }

@@ -76,8 +76,8 @@ impl Api {
         let otherwise = default_guests(rooms.0.into()) as u16 + children.len() as u16;
         let guests = api_types::party::guests(guests.0, adults.0, &children)?.unwrap_or(otherwise);
         let request = GetNightPrices { hotel, from, nights, guests, rooms: rooms.0, children };
-        let found = self.0.call(&caller, request).await?;
-        let items = found.nights.into_iter().map(|night| HotelNight::new(night, found.currency));
+        let prices = self.0.call(&caller, request).await?;
+        let items = prices.nights.into_iter().map(|night| HotelNight::new(night, prices.currency));
         Ok(Json(Page::single(items.collect())))
     }
 }

@@ -53,8 +53,8 @@ impl Api {
         let list = ("listReviews", hotel);
         let after = self.0.cursors.decode::<ReviewPosition>(&list, cursor.0)?;
         let request = ListReviews { hotel, after, limit: limit.0.get() as u8 };
-        let found = self.0.call(&caller, request).await?;
-        Ok(self.page(&list, found))
+        let page = self.0.call(&caller, request).await?;
+        Ok(self.page(&list, page))
     }
 
     /// List the reviews that wait for a decision
@@ -69,8 +69,8 @@ impl Api {
     ) -> Result<Json<Page<Review>>, ApiError> {
         let list = "listPendingReviews";
         let after = self.0.cursors.decode::<ReviewPosition>(&list, cursor.0)?;
-        let found = self.0.call(&caller, ListPendingReviews { after, limit: limit.0.get() as u8 }).await?;
-        Ok(self.page(&list, found))
+        let page = self.0.call(&caller, ListPendingReviews { after, limit: limit.0.get() as u8 }).await?;
+        Ok(self.page(&list, page))
     }
 
     /// Publish a review
@@ -128,8 +128,8 @@ impl Api {
 }
 
 impl Api {
-    fn page(&self, list: &impl Serialize, found: ReviewPage) -> Json<Page<Review>> {
-        let next_cursor = found.next.map(|next| self.0.cursors.encode(list, &next));
-        Json(Page::new(found.reviews.into_iter().map(Review::from).collect(), next_cursor))
+    fn page(&self, list: &impl Serialize, page: ReviewPage) -> Json<Page<Review>> {
+        let next_cursor = page.next.map(|next| self.0.cursors.encode(list, &next));
+        Json(Page::new(page.reviews.into_iter().map(Review::from).collect(), next_cursor))
     }
 }

@@ -29,9 +29,9 @@ impl<'a> Suggestions<'a> {
         (self.shown.len() + self.limit + 1).min(Limit::MAX.into()) as u8
     }
 
-    pub fn of<T>(mut self, found: impl Iterator<Item = T>, id: fn(&T) -> &String) -> Page<T> {
+    pub fn into_page<T>(mut self, suggestions: impl Iterator<Item = T>, id: fn(&T) -> &String) -> Page<T> {
         let hash = |item: &T| codec::hash128(&[id(item).as_bytes()]) as u32;
-        let mut items: Vec<T> = found.filter(|item| !self.shown.contains(&hash(item))).collect();
+        let mut items: Vec<T> = suggestions.filter(|item| !self.shown.contains(&hash(item))).collect();
         let has_more = items.len() > self.limit;
         items.truncate(self.limit);
         self.shown.extend(items.iter().map(hash));

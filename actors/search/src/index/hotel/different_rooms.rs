@@ -22,19 +22,23 @@ impl IndexedHotel {
         };
         let free: Vec<_> = self.rooms.iter().map(|room| room.free(query)).collect();
         let total = |place, party: &RoomParty| Some(offer(place, party)?.total);
-        let found = combination::cheapest(
+        let cheapest = combination::cheapest(
             (query.guests, &query.children),
             query.rooms,
             &free,
             &self.tourist_taxes,
             total,
         )?;
-        if !combination::is_offered(&found, equal.map(|equal| equal.total), self.added_taxes(), self.currency)
-        {
+        if !combination::is_offered(
+            &cheapest,
+            equal.map(|equal| equal.total),
+            self.added_taxes(),
+            self.currency,
+        ) {
             return None;
         }
-        let mut offers = found.rooms.iter().filter_map(|(place, party)| offer(*place, party));
-        let mut all = CheapestOffer { total: found.total, ..offers.next()? };
+        let mut offers = cheapest.rooms.iter().filter_map(|(place, party)| offer(*place, party));
+        let mut all = CheapestOffer { total: cheapest.total, ..offers.next()? };
         for (nth, offer) in offers.enumerate() {
             all.nightly = all.nightly.saturating_add(offer.nightly);
             all.left = all.left.min(offer.left);

@@ -5,8 +5,8 @@ use domain::{Currency, Date, PriceRules, RatePlan, RatePlanId, Rates, RoomType, 
 use jiff::tz::TimeZone;
 use protocol::Timestamp;
 
-use crate::index::StayQuery;
 use crate::index::calendar::Column;
+use crate::index::{StayQuery, local_date};
 
 /// A room type with all its rate plans, because one that is off sale can be the base of another.
 #[derive(Debug, Clone, PartialEq)]
@@ -46,8 +46,7 @@ impl RuledRoom {
 
     /// The date at the hotel.
     pub fn today(&self, now: Timestamp) -> Date {
-        let now = jiff::Timestamp::from_millisecond(now.millis()).unwrap_or(jiff::Timestamp::UNIX_EPOCH);
-        self.zone.to_datetime(now).date().into()
+        local_date(&self.zone, now)
     }
 
     /// The price of a night for all rooms; `None` if it is not sold.
