@@ -64,17 +64,13 @@ fn file(source: &str, data_json: &str, issued: Option<&str>, purpose: Purpose) -
     };
     let banner = (purpose == Purpose::Preview).then_some(PREVIEW_BANNER).or(data["void_banner"].as_str());
     let factur_x = data["factur_x"].as_str().filter(|_| purpose == Purpose::Document);
-    draw::document(&markdown, banner, &draw::Brand::of(&data["brand"]), factur_x, pages_max).map_err(
-        |error| match error {
-            DrawError::TooManyPages(max) => Refusal::TooLarge(Excess::Pages { max: max as u32 }),
-            DrawError::TooDeep => Refusal::TooLarge(Excess::Nesting),
-            DrawError::TooManyColumns(max) => Refusal::TooLarge(Excess::Columns { max: max as u32 }),
-            DrawError::Machine(_) => Refusal::TooLarge(Excess::Drawing),
-            DrawError::Qr | DrawError::Head { .. } => {
-                Refusal::BadTemplate { line: None, reason: error.to_string() }
-            }
-        },
-    )
+    let brand = draw::Brand::from_json(&data["brand"]);
+    draw::document(&markdown, banner, &brand, factur_x, pages_max).map_err(|error| match error {
+        DrawError::TooLarge(excess) => Refusal::TooLarge(excess),
+        DrawError::Qr | DrawError::Head { .. } => {
+            Refusal::BadTemplate { line: None, reason: error.to_string() }
+        }
+    })
 }
 
 /// Like [`document`], but with the built-in template if its override fails: no sample data covers all bookings, and a guest must get

@@ -125,8 +125,8 @@ impl Api {
         #[oai(validator(max_length = 64))]
         name: Path<String>,
     ) -> Result<WithETag<Template>, ApiError> {
-        let found = self.call(&caller, GetTemplate { name: name.0 }).await?;
-        Ok(WithETag::new(found.summary.version, with_source(found.summary, found.source)))
+        let template = self.call(&caller, GetTemplate { name: name.0 }).await?;
+        Ok(WithETag::new(template.summary.version, with_source(template.summary, template.source)))
     }
 
     /// Store a template
@@ -201,16 +201,16 @@ impl Api {
 
 /// The problem of a refusal in requests about templates.
 fn problem(refusal: Refusal) -> Problem {
-    let said = refusal.to_string();
+    let text = refusal.to_string();
     match refusal {
         Refusal::NoTemplate => {
             Problem::new(&problem_types::NOT_FOUND).detail("There is no template with this name.")
         }
-        Refusal::BadName => Problem::new(&problem_types::INVALID).field("/name", "wrong-format", said),
+        Refusal::BadName => Problem::new(&problem_types::INVALID).field("/name", "wrong-format", text),
         Refusal::BadTemplate { line, reason } => {
             with_line(Problem::new(&BAD_TEMPLATE), "/source", line, reason)
         }
-        Refusal::BadData(_) => Problem::new(&problem_types::INVALID).field("/data", "wrong-format", said),
+        Refusal::BadData(_) => Problem::new(&problem_types::INVALID).field("/data", "wrong-format", text),
         Refusal::DataMismatch { line, reason } => {
             with_line(Problem::new(&DATA_MISMATCH), "/data", line, reason)
         }
@@ -223,7 +223,7 @@ fn problem(refusal: Refusal) -> Problem {
         Refusal::TooMany => Problem::new(&problem_types::CONFLICT)
             .detail("No more templates can be stored; delete one first."),
         Refusal::Reserved(_) => Problem::new(&problem_types::FORBIDDEN).detail(format!(
-            "{said}. The scope templates:manage shows a preview; store a template under a name of its own."
+            "{text}. The scope templates:manage shows a preview; store a template under a name of its own."
         )),
     }
 }

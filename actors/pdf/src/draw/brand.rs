@@ -26,7 +26,7 @@ struct Logo {
 
 impl Brand {
     /// Reads the member `brand` of a document's data; see [`guest_texts::brand`]. Invalid parts are left out.
-    pub fn of(brand: &Value) -> Self {
+    pub fn from_json(brand: &Value) -> Self {
         let pixels =
             |name: &str| u16::try_from(brand["logo"][name].as_u64()?).ok().filter(|pixels| *pixels > 0);
         let logo = || {

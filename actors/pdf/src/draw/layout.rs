@@ -26,10 +26,8 @@ pub(super) fn pages(
     letterhead(&mut sheet, head, brand);
     self::blocks(&mut sheet, blocks, MARGIN)?;
     let count = sheet.pages.len();
-    for number in 1..=count {
-        let mut page = std::mem::take(&mut sheet.pages[number - 1]);
-        furniture(&mut page, head, number, count);
-        sheet.pages[number - 1] = page;
+    for (page, number) in sheet.pages.iter_mut().zip(1..) {
+        furniture(page, head, number, count);
     }
     Ok(sheet.pages)
 }
@@ -71,10 +69,9 @@ fn letterhead(sheet: &mut Sheet, head: &Head, brand: &Brand) {
         }
     }
     let mut beside = sheet.y + 12.0;
-    for (text, look) in [
-        (&head.label, Look { size: SMALL, ink: Ink::Quiet, font: Font::Regular }),
-        (&head.number, Look { size: 9.5, ink: Ink::Green, font: Font::Bold }),
-    ] {
+    for (text, look) in
+        [(&head.label, QUIET), (&head.number, Look { size: 9.5, ink: Ink::Green, font: Font::Bold })]
+    {
         for line in flow::plain(text, look, right, 2).iter().filter(|line| !line.runs.is_empty()) {
             sheet.line(line, MARGIN + WIDTH - line.width, beside);
             beside += look.size * 1.5 + 3.0;
@@ -115,10 +112,8 @@ fn furniture(page: &mut Page, head: &Head, number: usize, count: usize) {
     for line in flow::plain(&page_number, QUIET, WIDTH, 1) {
         sheet.line(&line, MARGIN + WIDTH - line.width, FOOT);
     }
-    // Drawn first, so that a screen reader begins with the letterhead on the first page.
-    let text = std::mem::take(page);
+    // After the text, so that a screen reader begins with the letterhead on the first page.
     page.extend(sheet.pages.into_iter().flatten());
-    page.splice(0..0, text);
 }
 
 fn blocks(sheet: &mut Sheet, blocks: &[Block], x: f32) -> Result<(), DrawError> {

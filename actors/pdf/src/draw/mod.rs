@@ -39,18 +39,14 @@ mod table;
 pub use brand::Brand;
 pub use folder::{FontError, use_fonts};
 
+use contracts::pdf::Excess;
+
 /// Why a document cannot be drawn.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum DrawError {
-    /// Too many pages.
-    #[error("the document would have more than {0} pages")]
-    TooManyPages(usize),
-    /// Lists or quotes are nested too deeply.
-    #[error("lists and quotes are nested too deeply")]
-    TooDeep,
-    /// A table has too many columns.
-    #[error("a table has more than {0} columns")]
-    TooManyColumns(usize),
+    /// A limit is exceeded.
+    #[error(transparent)]
+    TooLarge(#[from] Excess),
     /// The text does not fit into a QR code.
     #[error("a QR code's text is empty or too long")]
     Qr,
@@ -62,9 +58,6 @@ pub enum DrawError {
         /// In words.
         reason: String,
     },
-    /// Out of memory, or unexpected output of the drawing library.
-    #[error("the document cannot be written: {0}")]
-    Machine(String),
 }
 
 /// Draws `markdown`, with `banner` in place of the banner of its head, if there is one. `factur_x` is the XML of an invoice, to embed.
@@ -87,7 +80,7 @@ pub fn document(
     let blocks = parse::blocks(body)?;
     let mut pages = layout::pages(&head, brand, &blocks, pages_max)?;
     brand.recolour(&mut pages);
-    finish::file(&pages, &head, brand, factur_x).map_err(DrawError::Machine)
+    finish::file(&pages, &head, brand, factur_x).map_err(|_| Excess::Drawing.into())
 }
 
 #[cfg(test)]
@@ -104,7 +97,7 @@ mod tests {
         assert!(document.len() < 200_000, "{} bytes", document.len());
         assert_eq!(
             super::document(text, None, &Brand::default(), None, 199),
-            Err(DrawError::TooManyPages(199))
+            Err(Excess::Pages { max: 199 }.into())
         );
     }
 }

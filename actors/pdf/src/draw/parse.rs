@@ -1,5 +1,6 @@
 //! Parses Markdown into blocks.
 
+use contracts::pdf::Excess;
 use pulldown_cmark::{Alignment, CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
@@ -48,36 +49,22 @@ struct Reader {
 impl Reader {
     fn take(&mut self, event: Event<'_>) -> Result<(), DrawError> {
         match event {
-            Event::Start(tag) => self.start(tag),
-            Event::End(tag) => self.end(tag),
-            Event::Text(text) | Event::Html(text) | Event::InlineHtml(text) => {
-                match &mut self.code {
-                    Some((_, code)) => code.push_str(&text),
-                    None => self.text(&text, false),
-                }
-                Ok(())
-            }
-            Event::Code(text) => {
-                self.text(&unescaped(&text), true);
-                Ok(())
-            }
-            Event::SoftBreak => {
-                self.text(" ", false);
-                Ok(())
-            }
-            Event::HardBreak => {
-                self.inlines.push(Inline::Break);
-                Ok(())
-            }
-            Event::Rule => {
-                self.put(Block::Rule);
-                Ok(())
-            }
+            Event::Start(tag) => self.start(tag)?,
+            Event::End(tag) => self.end(tag)?,
+            Event::Text(text) | Event::Html(text) | Event::InlineHtml(text) => match &mut self.code {
+                Some((_, code)) => code.push_str(&text),
+                None => self.text(&text, false),
+            },
+            Event::Code(text) => self.text(&unescaped(&text), true),
+            Event::SoftBreak => self.text(" ", false),
+            Event::HardBreak => self.inlines.push(Inline::Break),
+            Event::Rule => self.put(Block::Rule),
             Event::InlineMath(_)
             | Event::DisplayMath(_)
             | Event::FootnoteReference(_)
-            | Event::TaskListMarker(_) => Ok(()),
+            | Event::TaskListMarker(_) => {}
         }
+        Ok(())
     }
 
     fn start(&mut self, tag: Tag<'_>) -> Result<(), DrawError> {
@@ -102,7 +89,7 @@ impl Reader {
             Tag::Table(alignments) => {
                 self.end_paragraph();
                 if alignments.len() > COLUMNS_MAX {
-                    return Err(DrawError::TooManyColumns(COLUMNS_MAX));
+                    return Err(Excess::Columns { max: COLUMNS_MAX as u32 }.into());
                 }
                 let right = alignments.iter().map(|alignment| *alignment == Alignment::Right).collect();
                 self.table = Table { right, ..Table::default() };
@@ -161,7 +148,7 @@ impl Reader {
     fn open(&mut self, frame: Frame) -> Result<(), DrawError> {
         // Each list takes two frames: its own, and its item's.
         if self.frames.len() > 2 * DEPTH_MAX {
-            return Err(DrawError::TooDeep);
+            return Err(Excess::Nesting.into());
         }
         self.frames.push(frame);
         Ok(())
@@ -268,10 +255,10 @@ mod tests {
 
     #[test]
     fn limits_are_kept() {
-        assert_eq!(blocks(&">".repeat(5000)), Err(DrawError::TooDeep));
+        assert_eq!(blocks(&">".repeat(5000)), Err(Excess::Nesting.into()));
         assert!(blocks(&format!("{}x", "> ".repeat(9))).is_ok());
         let wide = format!("{}|\n{}|\n", "|a".repeat(13), "|-".repeat(13));
-        assert_eq!(blocks(&wide), Err(DrawError::TooManyColumns(12)));
+        assert_eq!(blocks(&wide), Err(Excess::Columns { max: 12 }.into()));
         assert_eq!(blocks("```qr\n\n```\n"), Err(DrawError::Qr));
     }
 

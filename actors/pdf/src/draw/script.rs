@@ -58,7 +58,7 @@ impl Directions {
         for (at, character) in text.char_indices() {
             let before = kinds.last().map(|(_, script, _)| *script);
             let end = at + character.len_utf8();
-            let script = Script::of(character, before, bold);
+            let script = Script::of_character(character, before, bold);
             let level = level(at);
             match kinds.last_mut() {
                 Some((range, same, direction)) if (*same, *direction) == (script, level) => range.end = end,
@@ -82,7 +82,7 @@ impl Directions {
 /// The text with `?` for each character that no font has.
 pub(super) fn without_boxes(text: &str) -> std::borrow::Cow<'_, str> {
     let is_missing = |character: char| {
-        let is_drawn = |bold| Script::of(character, None, bold).face(bold).has(character);
+        let is_drawn = |bold| Script::of_character(character, None, bold).face(bold).has(character);
         !(character.is_ascii() || is_drawn(false) && is_drawn(true))
     };
     if text.contains(is_missing) { text.replace(is_missing, "?").into() } else { text.into() }
@@ -112,7 +112,7 @@ enum Script {
 
 impl Script {
     /// The operator's fonts begin where the bundled ones end.
-    fn of(character: char, before: Option<Self>, bold: bool) -> Self {
+    fn of_character(character: char, before: Option<Self>, bold: bool) -> Self {
         // Marks and joiners are shaped with their letter.
         let joins = is_combining_mark(character) || matches!(character, '\u{200c}' | '\u{200d}');
         let of_folder = before.filter(|before| matches!(before, Self::Folder(_)));

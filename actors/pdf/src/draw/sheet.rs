@@ -1,5 +1,6 @@
 //! Pages, filled from top to bottom.
 
+use contracts::pdf::Excess;
 use unicode_bidi::Level;
 
 use super::DrawError;
@@ -90,7 +91,7 @@ impl Sheet {
 
     pub(super) fn new_page(&mut self) -> Result<(), DrawError> {
         if self.pages.len() >= self.pages_max {
-            return Err(DrawError::TooManyPages(self.pages_max));
+            return Err(Excess::Pages { max: self.pages_max as u32 }.into());
         }
         self.pages.push(Page::new());
         self.y = self.top;
