@@ -29,7 +29,7 @@ use group::{Call, Client, Credentials};
 use poem_openapi::param::{Header, Query};
 use poem_openapi::{Object, OpenApi, Tags};
 use protocol::{Timestamp, Variant};
-use use_cases::payments::{RefundChoice, RefundFailure, StartFailure, pay_at_hotel, pay_by_card};
+use use_cases::payments::{RefundChoice, StartFailure, pay_at_hotel, pay_by_card};
 
 use crate::bank::{Bank, Signature, WebhookSecret, read_event};
 use crate::flow;
@@ -213,7 +213,7 @@ impl Api {
         } else {
             pay_at_hotel(client, &call, self.taken(&unkeyed, new).await?).await
         };
-        let payment = opened.map_err(not_started)?;
+        let payment = opened.map_err(not_made)?;
         let started = flow::wait_for(client, &call, payment, wait.unwrap_or(flow::WAIT_MAX)).await;
         let payment = self.once_applied(&call, started.map_err(failed)?).await;
         // The reservation may have changed since it was checked.
@@ -418,14 +418,7 @@ fn verified_event(
     }
 }
 
-fn not_made(failure: RefundFailure) -> ApiError {
-    match failure {
-        RefundFailure::Reservations(failure) => edge::api_error(failure, problems::reservation_problem),
-        RefundFailure::Payments(failure) => failed(failure),
-    }
-}
-
-fn not_started(failure: StartFailure) -> ApiError {
+fn not_made(failure: StartFailure) -> ApiError {
     match failure {
         StartFailure::Reservations(failure) => edge::api_error(failure, problems::reservation_problem),
         StartFailure::Payments(failure) => failed(failure),

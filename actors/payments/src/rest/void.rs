@@ -9,7 +9,7 @@ use edge::{ApiError, Created, Expected, SignedIn, WithETag};
 use poem_openapi::OpenApi;
 
 use super::requests::CreditMove;
-use super::{Api, Payment, Tag, not_made, not_started};
+use super::{Api, Payment, Tag, not_made};
 
 /// The operations.
 pub struct VoidApi(pub(super) Api);
@@ -61,8 +61,7 @@ impl VoidApi {
         }
         let source = self.0.call(&call.preliminary(), GetPayment { payment }).await?;
         let request = MoveCredit { reservation: source.reservation, payment, amount, to };
-        let new =
-            use_cases::payments::move_credit(&self.0.client, &call, request).await.map_err(not_started)?;
+        let new = use_cases::payments::move_credit(&self.0.client, &call, request).await.map_err(not_made)?;
         let new = self.0.call(&call.preliminary(), GetPayment { payment: new }).await?;
         Ok(Created::new(format!("/v1/payments/{}", new.id), new.version, new.into()))
     }

@@ -15,17 +15,17 @@ pub fn mail_link(client: Client, call: Call, number: BookingNumber, email: Strin
 }
 
 async fn find(client: &Client, call: &Call, number: BookingNumber, email: String) -> Result<(), String> {
-    let found = client.call_available_shards(call, FindBooking { number, email }).await;
-    let found = found.map_err(|failure| failure.to_string())?;
-    for reservation in found.replies.into_iter().flatten() {
+    let bookings = client.call_available_shards(call, FindBooking { number, email }).await;
+    let bookings = bookings.map_err(|failure| failure.to_string())?;
+    for reservation in bookings.replies.into_iter().flatten() {
         match client.call(call, MailLink { reservation }).await {
             Ok(()) | Err(Failure::Refused(_)) => {}
             Err(failure) => return Err(failure.to_string()),
         }
     }
-    if found.missing.is_empty() {
+    if bookings.missing.is_empty() {
         Ok(())
     } else {
-        Err(format!("{} did not answer", found.missing.join(", ")))
+        Err(format!("{} did not answer", bookings.missing.join(", ")))
     }
 }

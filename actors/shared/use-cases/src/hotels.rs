@@ -37,22 +37,10 @@ pub async fn list_for_staff<M: Variant>(
 }
 
 /// Why a hotel was not stored.
-#[derive(Debug)]
+#[derive(Debug, derive_more::From)]
 pub enum Rejected {
     Invalid(Faults),
     Failed(Failure<Refusal>),
-}
-
-impl From<Faults> for Rejected {
-    fn from(faults: Faults) -> Self {
-        Self::Invalid(faults)
-    }
-}
-
-impl From<Failure<Refusal>> for Rejected {
-    fn from(failure: Failure<Refusal>) -> Self {
-        Self::Failed(failure)
-    }
 }
 
 /// A hotel as it is to be.
@@ -116,12 +104,12 @@ pub async fn change<E>(
     mut edit: impl FnMut(&ManagedHotel) -> Result<Edit, E>,
 ) -> Result<Result<ManagedHotel, Rejected>, E> {
     for _ in 0..CHANGE_ATTEMPTS {
-        let found = match client.call(call, GetManagedHotel { hotel }).await {
-            Ok(found) => found,
+        let current = match client.call(call, GetManagedHotel { hotel }).await {
+            Ok(current) => current,
             Err(failure) => return Ok(Err(failure.into())),
         };
-        let edit = edit(&found)?;
-        let stored = ManagedHotel { version: expect.unwrap_or(found.version), ..found };
+        let edit = edit(&current)?;
+        let stored = ManagedHotel { version: expect.unwrap_or(current.version), ..current };
         match save(client, call, Some(&stored), edit).await {
             Err(Rejected::Failed(Failure::Refused(Refusal::Changed))) if expect.is_none() => {}
             result => return Ok(result),
@@ -199,7 +187,7 @@ pub async fn import(client: &Client, call: &Call, line: &ImportLine) -> Result<I
     for _ in 0..ATTEMPTS {
         let stored = match client.call(call, GetManagedHotel { hotel: line.input.hotel.id }).await {
             Err(Failure::Refused(Refusal::NoSuchHotel)) => None,
-            found => Some(found?),
+            reply => Some(reply?),
         };
         let hotel = line.applied_to(stored.as_ref().map(|stored| &stored.hotel))?;
         let put = PutHotel { hotel, expect: precondition(stored.as_ref()), rooms: Vec::new() };

@@ -65,11 +65,11 @@ pub async fn move_credit(
     let call = &call.preliminary();
     let _ = client.call(call, AwaitPayment { payment, until: Milestone::Outcome }).await;
     let _ = client.call(call, AwaitPaymentApplied { reservation: to, payment, left: None }).await;
-    if let Ok(found) = client.call(call, GetPayment { payment: source }).await {
-        let made = found.refunds.iter().filter(|refund| refund.status != RefundStatus::Failed);
+    if let Ok(paid) = client.call(call, GetPayment { payment: source }).await {
+        let made = paid.refunds.iter().filter(|refund| refund.status != RefundStatus::Failed);
         let made: i64 = made.map(|refund| refund.amount.amount).sum();
-        await_folio(client, call, reservation, source, found.amount.map_or(0, |paid| paid.amount) - made)
-            .await;
+        let left = paid.amount.map_or(0, |money| money.amount) - made;
+        await_folio(client, call, reservation, source, left).await;
     }
     Ok(payment)
 }
@@ -84,11 +84,8 @@ fn opened(reply: Result<PaymentOpening, Failure<Refusal>>) -> Result<PaymentId, 
     }
 }
 
-/// Why a refund or a void was not made, by the service that failed.
-pub enum RefundFailure {
-    Reservations(Failure<Refusal>),
-    Payments(Failure<payments::Refusal>),
-}
+/// Why a refund or a void was not made.
+pub type RefundFailure = StartFailure;
 
 /// The meaning of a refund for the folio: see [`PrepareRefund`].
 #[derive(Debug, Clone, Default)]
@@ -148,28 +145,22 @@ async fn take_back_discount(
     reservation: ReservationId,
     line: u32,
 ) -> Result<(), Failure<Refusal>> {
-    if let Ok(found) = client.call(&call.preliminary(), GetPayment { payment }).await {
-        await_folio(
-            client,
-            call,
-            reservation,
-            payment,
-            found.amount.map_or(0, |paid| paid.amount) - found.refunded,
-        )
-        .await;
+    if let Ok(paid) = client.call(&call.preliminary(), GetPayment { payment }).await {
+        let left = paid.amount.map_or(0, |money| money.amount) - paid.refunded;
+        await_folio(client, call, reservation, payment, left).await;
     }
     // Each round follows another change of the reservation, and the call has a deadline.
     loop {
-        let found = client.call(&call.preliminary(), GetReservation { reservation }).await?;
-        if found
+        let booking = client.call(&call.preliminary(), GetReservation { reservation }).await?;
+        if booking
             .folio
             .line(line)
-            .is_none_or(|discount| found.totals_of(discount.payer).credit < -discount.amount)
+            .is_none_or(|discount| booking.totals_of(discount.payer).credit < -discount.amount)
         {
             return Ok(());
         }
-        let reversal = ReverseLine { reservation, line, reason: None, expect: Some(found.version) };
-        match client.call(&call.part(&format!("reversal {line} of {}", found.version)), reversal).await {
+        let reversal = ReverseLine { reservation, line, reason: None, expect: Some(booking.version) };
+        match client.call(&call.part(&format!("reversal {line} of {}", booking.version)), reversal).await {
             Err(Failure::Refused(Refusal::Changed)) => {}
             other => return other.map(drop),
         }
@@ -248,8 +239,8 @@ pub async fn void(client: &Client, call: &Call, request: VoidPayment) -> Result<
     let payment = request.payment;
     check_method(client, call, payment, request.replace_with).await?;
     client.call(call, request).await.map_err(RefundFailure::Payments)?;
-    if let Ok(found) = client.call(&call.preliminary(), GetPayment { payment }).await {
-        await_folio(client, call, found.reservation, payment, 0).await;
+    if let Ok(paid) = client.call(&call.preliminary(), GetPayment { payment }).await {
+        await_folio(client, call, paid.reservation, payment, 0).await;
     }
     Ok(())
 }
@@ -268,9 +259,9 @@ async fn check_method(
     };
     let call = &call.preliminary();
     // The command reports a payment that cannot be read.
-    let found = client.call(call, GetPayment { payment }).await.ok();
+    let paid = client.call(call, GetPayment { payment }).await.ok();
     let is_other = |own: Option<HotelMethod>| own != Some(method) || method == HotelMethod::MovedCredit;
-    let Some(hotel) = found.filter(|found| is_other(found.hotel_method)).and_then(|found| found.hotel) else {
+    let Some(hotel) = paid.filter(|paid| is_other(paid.hotel_method)).and_then(|paid| paid.hotel) else {
         return Ok(());
     };
     let hotel = client.call(call, GetHotel { hotel }).await.map_err(RefundFailure::Reservations)?;
@@ -297,8 +288,8 @@ async fn check_owed(
         Err(failure) => return Err(RefundFailure::Payments(failure)),
     };
     let call = &call.preliminary();
-    let found = client.call(call, GetPayment { payment }).await.map_err(RefundFailure::Payments)?;
-    let Some(failed) = found.refunds.iter().find(|one| one.id == refund && one.is_unresolved()) else {
+    let paid = client.call(call, GetPayment { payment }).await.map_err(RefundFailure::Payments)?;
+    let Some(failed) = paid.refunds.iter().find(|one| one.id == refund && one.is_unresolved()) else {
         return Ok(Some(checked));
     };
     let Refundable { reservation, left, others, .. } = checked.clone();

@@ -88,7 +88,7 @@ async fn write_batches(source: &mut Source, output: &mut Output) -> io::Result<(
     loop {
         let to = last.min(source.files.fiscal_year(from).to);
         let mut batch = Batch::default();
-        let mut pages = Pages::of(Nights { from, to });
+        let mut pages = Pages::new(Nights { from, to });
         while let Some(entries) = source.next(&mut pages).await.map_err(failed)? {
             for entry in &entries {
                 if batch.rows > FULL_BATCH_ROWS && batch.last_day < Some(entry.date) {

@@ -50,17 +50,11 @@ pub struct Download {
 }
 
 /// Why there is no file.
-#[derive(Debug)]
+#[derive(Debug, derive_more::From)]
 pub enum Rejected {
     /// The user can change the period or the settings: see [`Unfit::words`].
     Unfit(Unfit),
     Failed(Failure<Refusal>),
-}
-
-impl From<Failure<Refusal>> for Rejected {
-    fn from(failure: Failure<Refusal>) -> Self {
-        Self::Failed(failure)
-    }
 }
 
 /// The journal as one file.
@@ -138,7 +132,7 @@ pub async fn adjustments(
 
 /// The size of a batch is limited, and is known only at its end. So it is written before it is sent.
 async fn datev(mut source: Source) -> Result<Download, Rejected> {
-    source.files.check_datev().map_err(Rejected::Unfit)?;
+    source.files.check_datev()?;
     let days = source.files.days;
     let last = source.files.fiscal_year(days.from).to;
     if days.to > last {
@@ -146,7 +140,7 @@ async fn datev(mut source: Source) -> Result<Download, Rejected> {
     }
     let mut batch = Batch::default();
     source.add_debtors(&mut batch, days).await?;
-    let mut pages = Pages::of(days);
+    let mut pages = Pages::new(days);
     while let Some(entries) = source.next(&mut pages).await? {
         for entry in &entries {
             source.files.add_to_batch(&mut batch, entry);

@@ -33,7 +33,7 @@ pub(super) struct Pages {
 }
 
 impl Pages {
-    pub const fn of(days: Nights) -> Self {
+    pub const fn new(days: Nights) -> Self {
         Self { days, after: None, is_done: false }
     }
 }
@@ -88,7 +88,7 @@ impl Source {
 
     pub async fn write_csv(&mut self, output: &mut Output) -> io::Result<()> {
         output.write(&self.files.csv_head()).await?;
-        let mut pages = Pages::of(self.files.days);
+        let mut pages = Pages::new(self.files.days);
         while let Some(entries) = self.next(&mut pages).await.map_err(failed)? {
             output.write(&self.files.csv_rows(&entries)).await?;
         }
@@ -98,7 +98,7 @@ impl Source {
     pub async fn write_beancount(&mut self, output: &mut Output) -> io::Result<()> {
         let (opening, closing) = self.balances().await?;
         output.write(self.files.beancount_head(&opening).as_bytes()).await?;
-        let mut pages = Pages::of(self.files.days);
+        let mut pages = Pages::new(self.files.days);
         while let Some(entries) = self.next(&mut pages).await.map_err(failed)? {
             output.write(self.files.beancount_entries(&entries).as_bytes()).await?;
         }
@@ -114,10 +114,10 @@ impl Source {
     async fn balances_after(&self, date: Date) -> io::Result<Vec<JournalPosting>> {
         let request = GetBalances { hotel: self.hotel, date, ledger: None, after: None, limit: 1 };
         let call = self.call();
-        let mut found = self.client.call(&call, request).await.map_err(failed)?;
+        let mut balances = self.client.call(&call, request).await.map_err(failed)?;
         let start = self.files.fiscal_year(self.files.days.from).from;
-        super::open_year(&self.client, &call, self.hotel, start, &mut found).await.map_err(failed)?;
-        Ok(found.accounts)
+        super::open_year(&self.client, &call, self.hotel, start, &mut balances).await.map_err(failed)?;
+        Ok(balances.accounts)
     }
 }
 

@@ -52,11 +52,11 @@ fn closest(name: &str, others: &[&str]) -> Option<usize> {
         let extra: Vec<_> = own.symmetric_difference(&other).collect();
         (is_part && !extra.iter().any(|word| NEGATIONS.contains(&word.as_str()))).then_some(extra.len())
     };
-    let mut found: Vec<_> =
+    let mut ranked: Vec<_> =
         others.iter().enumerate().filter_map(|(at, other)| Some((distance(other)?, at))).collect();
-    found.sort_unstable();
-    let (least, at) = *found.first()?;
-    found.get(1).is_none_or(|(next, _)| *next > least).then_some(at)
+    ranked.sort_unstable();
+    let (least, at) = *ranked.first()?;
+    ranked.get(1).is_none_or(|(next, _)| *next > least).then_some(at)
 }
 
 fn words(name: &str) -> BTreeSet<String> {
