@@ -53,11 +53,8 @@ impl Place {
             return Some(Self::City(city));
         }
         let text = normalize(text);
-        let (regions, towns): (Vec<_>, Vec<_>) = finder
-            .exact(&text)
-            .into_iter()
-            .map(|place| place.city)
-            .partition(|city| city.kind.is_region());
+        let (regions, towns): (Vec<_>, Vec<_>) =
+            finder.exact(&text).into_iter().map(|place| place.city).partition(|city| city.kind.is_region());
         let region = regions.into_iter().next();
         if let Some(town) = towns.into_iter().min_by_key(|town| Reverse(town.hotels)) {
             // `California` is the state rather than the village in Norfolk.

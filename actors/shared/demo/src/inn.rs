@@ -120,9 +120,6 @@ pub fn hotel() -> Hotel {
             extra("Breakfast", 1_400, ExtraUnit::PersonNight, 700),
             extra("Parking", 900, ExtraUnit::Night, 1_900),
         ],
-        payment_methods: Vec::new(),
-        cash_step_amount: None,
-        emergency_list_time: None,
         articles: [("Mineral water", 300), ("Beer", 420), ("Wine", 750), ("Laundry", 1_200)]
             .map(|(name, amount)| domain::Article {
                 id: ExtraId::of_name(id, name),

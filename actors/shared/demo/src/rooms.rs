@@ -56,7 +56,7 @@ pub(super) fn room_types(
             name: name.into(),
             sleeps,
             rooms: random.between(few.0, few.1) as u32,
-            rate_plans: plans.of(id, double * share, sleeps, stars, country),
+            rate_plans: plans.for_room(id, double * share, sleeps, stars, country),
             season: season.clone(),
             active: true,
             reference: None,
@@ -109,7 +109,14 @@ impl RatePlans {
         }
     }
 
-    fn of(&self, room: RoomTypeId, dollars: f64, sleeps: u8, stars: u8, country: &Country) -> Vec<RatePlan> {
+    fn for_room(
+        &self,
+        room: RoomTypeId,
+        dollars: f64,
+        sleeps: u8,
+        stars: u8,
+        country: &Country,
+    ) -> Vec<RatePlan> {
         let flexible = Cancellation::new(Some(self.free_until_hours), self.fee_percent);
         let never = Cancellation::new(None, 100);
         let meal = f64::from(sleeps)
@@ -127,16 +134,11 @@ impl RatePlans {
             name: name.into(),
             amount: country.price(dollars),
             cancellation,
-            active: true,
-            reference: None,
-            meal_amount: 0,
             meal_plan: Some(if name.contains("breakfast") {
                 MealPlan::Breakfast
             } else {
                 MealPlan::RoomOnly
             }),
-            rules: Default::default(),
-            payment: Default::default(),
             ..Default::default()
         });
         made.collect()

@@ -155,11 +155,11 @@ impl Accounting {
 
     /// The usual number of an account, in the length of the hotel's numbers.
     pub fn standard_number(&self, account: &str, rate: Option<Percent>) -> String {
-        let found = STANDARD.iter().find(|(name, percent, _)| {
+        let entry = STANDARD.iter().find(|(name, percent, _)| {
             (if name.ends_with(':') { account.starts_with(name) } else { account == *name })
                 && percent.is_none_or(|percent| rate == Some(Percent::from_basis_points(percent * 100)))
         });
-        let numbers = found.map_or(OTHER, |(.., numbers)| *numbers);
+        let numbers = entry.map_or(OTHER, |(.., numbers)| *numbers);
         (u64::from(numbers[usize::from(self.is_skr04())]) * self.scale()).to_string()
     }
 

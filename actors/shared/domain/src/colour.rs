@@ -1,6 +1,5 @@
 //! A hotel's colour, and shades of it that can be read.
 
-use std::fmt;
 use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
@@ -9,7 +8,8 @@ use serde::{Deserialize, Serialize};
 const CONTRAST_MIN: f64 = 4.5;
 
 /// A colour in sRGB: red, green and blue. Its text form is `#1f4d3a`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, derive_more::Display)]
+#[display("#{:02x}{:02x}{:02x}", _0[0], _0[1], _0[2])]
 pub struct Colour(pub [u8; 3]);
 
 /// The text is not a colour.
@@ -64,13 +64,6 @@ impl FromStr for Colour {
         let digits = text.strip_prefix('#').filter(is_hexadecimal).ok_or(ColourError)?;
         let [_, channels @ ..] = u32::from_str_radix(digits, 16).map_err(|_| ColourError)?.to_be_bytes();
         Ok(Self(channels))
-    }
-}
-
-impl fmt::Display for Colour {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let [red, green, blue] = self.0;
-        write!(f, "#{red:02x}{green:02x}{blue:02x}")
     }
 }
 

@@ -95,12 +95,12 @@ pub fn cheapest(
             }
         }
     }
-    let found = (*best[rooms].last()?)?;
+    let cheapest = (*best[rooms].last()?)?;
     let mut left = party;
     let mut rooms: Vec<_> =
-        found.rooms[..rooms].iter().map(|(index, group)| (*index, left.take(*group))).collect();
+        cheapest.rooms[..rooms].iter().map(|(index, group)| (*index, left.take(*group))).collect();
     rooms.sort_by_key(|(_, room)| std::cmp::Reverse(room.adults + room.children.len() as u32));
-    Some(Combination { total: found.cost.0, rooms })
+    Some(Combination { total: cheapest.cost.0, rooms })
 }
 
 /// Some of the rooms of a combination.

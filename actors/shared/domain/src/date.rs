@@ -16,7 +16,11 @@ use serde::{Deserialize, Serialize};
     Deserialize,
     storekey::Encode,
     storekey::Decode,
+    derive_more::Debug,
+    derive_more::Display,
 )]
+#[debug("{}", self.civil())]
+#[display("{}", self.civil())]
 pub struct Date(pub i32);
 
 const EPOCH: civil::Date = civil::date(1970, 1, 1);
@@ -56,18 +60,6 @@ impl std::str::FromStr for Date {
     type Err = jiff::Error;
     fn from_str(text: &str) -> Result<Self, jiff::Error> {
         text.parse::<civil::Date>().map(Self::from)
-    }
-}
-
-impl std::fmt::Display for Date {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        std::fmt::Display::fmt(&self.civil(), f)
-    }
-}
-
-impl std::fmt::Debug for Date {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        std::fmt::Display::fmt(self, f)
     }
 }
 

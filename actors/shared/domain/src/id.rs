@@ -196,28 +196,26 @@ impl HotelId {
 impl PhotoId {
     /// The id of a photo that a hotel uploads. The same file has the same id, so that a repeated upload adds nothing.
     pub fn of_file(hotel: HotelId, file: &[u8]) -> Self {
-        Self(within(hotel.0, codec::hash128(&[b"photo", &hotel.0.to_be_bytes(), file])))
+        Self(derived(b"photo", hotel.0, file))
     }
 }
 
 impl ExtraId {
     /// The id of a hotel's extra or article, from its name at creation.
     pub fn of_name(hotel: HotelId, name: &str) -> Self {
-        Self(within(hotel.0, codec::hash128(&[b"extra", &hotel.0.to_be_bytes(), name.as_bytes()])))
+        Self(derived(b"extra", hotel.0, name.as_bytes()))
     }
 }
 
 impl RoomTypeId {
     /// The id of a hotel's room type without a reference, from its name at creation.
     pub fn of_name(hotel: HotelId, name: &str) -> Self {
-        let hash = codec::hash128(&[b"room type", &hotel.0.to_be_bytes(), name.as_bytes()]);
-        Self(within(hotel.0, hash))
+        Self(derived(b"room type", hotel.0, name.as_bytes()))
     }
 
     /// The id of a hotel's room type, from its reference at creation.
     pub fn of_reference(hotel: HotelId, reference: &str) -> Self {
-        let hash = codec::hash128(&[b"room type by reference", &hotel.0.to_be_bytes(), reference.as_bytes()]);
-        Self(within(hotel.0, hash))
+        Self(derived(b"room type by reference", hotel.0, reference.as_bytes()))
     }
 
     /// Another id, for a room type whose id is in use under an earlier name or reference.
@@ -229,21 +227,23 @@ impl RoomTypeId {
 impl RatePlanId {
     /// The id of a room type's rate plan without a reference, from its name at creation.
     pub fn of_name(room_type: RoomTypeId, name: &str) -> Self {
-        let hash = codec::hash128(&[b"rate plan", &room_type.0.to_be_bytes(), name.as_bytes()]);
-        Self(within(room_type.0, hash))
+        Self(derived(b"rate plan", room_type.0, name.as_bytes()))
     }
 
     /// The id of a room type's rate plan, from its reference at creation.
     pub fn of_reference(room_type: RoomTypeId, reference: &str) -> Self {
-        let room_type_bytes = room_type.0.to_be_bytes();
-        let hash = codec::hash128(&[b"rate plan by reference", &room_type_bytes, reference.as_bytes()]);
-        Self(within(room_type.0, hash))
+        Self(derived(b"rate plan by reference", room_type.0, reference.as_bytes()))
     }
 
     /// Another id, for a rate plan whose id is in use under an earlier name or reference.
     pub fn another(self) -> Self {
         Self(within(self.0, codec::hash128(&[b"another rate plan", &self.0.to_be_bytes()])))
     }
+}
+
+/// The id of an object of this kind with this name, in the slot of its owner.
+fn derived(kind: &[u8], owner: u128, name: &[u8]) -> u128 {
+    within(owner, codec::hash128(&[kind, &owner.to_be_bytes(), name]))
 }
 
 /// A hash with the slot of `owner`.

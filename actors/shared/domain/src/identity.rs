@@ -23,55 +23,27 @@ pub enum Ids {
 }
 
 /// The key by which room types and rate plans are matched.
-trait Entry {
-    type Id: Copy + Ord;
-
-    fn id(&self) -> Self::Id;
-    fn reference(&self) -> Option<&str>;
-    fn name(&self) -> &str;
-    fn active(&self) -> bool;
+struct Key<'a, Id> {
+    id: Id,
+    reference: Option<&'a str>,
+    name: &'a str,
+    active: bool,
 }
 
-impl Entry for RoomType {
-    type Id = RoomTypeId;
-
-    fn id(&self) -> RoomTypeId {
-        self.id
-    }
-    fn reference(&self) -> Option<&str> {
-        self.reference.as_deref()
-    }
-    fn name(&self) -> &str {
-        &self.name
-    }
-    fn active(&self) -> bool {
-        self.active
-    }
+fn room_type_key(RoomType { id, reference, name, active, .. }: &RoomType) -> Key<'_, RoomTypeId> {
+    Key { id: *id, reference: reference.as_deref(), name, active: *active }
 }
 
-impl Entry for RatePlan {
-    type Id = RatePlanId;
-
-    fn id(&self) -> RatePlanId {
-        self.id
-    }
-    fn reference(&self) -> Option<&str> {
-        self.reference.as_deref()
-    }
-    fn name(&self) -> &str {
-        &self.name
-    }
-    fn active(&self) -> bool {
-        self.active
-    }
+fn rate_plan_key(RatePlan { id, reference, name, active, .. }: &RatePlan) -> Key<'_, RatePlanId> {
+    Key { id: *id, reference: reference.as_deref(), name, active: *active }
 }
 
 /// Gives the entries the ids of the stored room types and rate plans that they are about, and all others ids of their own.
 pub fn adopt_room_types(hotel: HotelId, new: &mut [RoomType], stored: &[RoomType], ids: Ids) {
-    let found = matches(new, stored, ids, |name| RoomTypeId::of_name(hotel, name));
+    let partners = matches(new, stored, ids, room_type_key, |name| RoomTypeId::of_name(hotel, name));
     let mut used: BTreeSet<_> = stored.iter().map(|room_type| room_type.id).collect();
-    for (room_type, found) in new.iter_mut().zip(found) {
-        let plans = match found {
+    for (room_type, partner) in new.iter_mut().zip(partners) {
+        let plans = match partner {
             Some(stored) => {
                 if ids == Ids::Derived || room_type.id != stored.id {
                     room_type.reference = room_type.reference.take().or_else(|| stored.reference.clone());
@@ -92,13 +64,14 @@ pub fn adopt_room_types(hotel: HotelId, new: &mut [RoomType], stored: &[RoomType
 /// Gives the rate plans of a room type the ids of the stored ones that they are about, and all others ids of their own.
 pub fn adopt_rate_plans(room_type: &mut RoomType, stored: &[RatePlan], ids: Ids) {
     let id = room_type.id;
-    let found = matches(&room_type.rate_plans, stored, ids, |name| RatePlanId::of_name(id, name));
+    let partners =
+        matches(&room_type.rate_plans, stored, ids, rate_plan_key, |name| RatePlanId::of_name(id, name));
     let mut used: BTreeSet<_> = stored.iter().map(|plan| plan.id).collect();
     let position = |id| room_type.rate_plans.iter().position(|plan| plan.id == id);
     let bases: Vec<_> =
         room_type.rate_plans.iter().map(|plan| position(plan.rules.derived_from?.base)).collect();
-    for (plan, found) in room_type.rate_plans.iter_mut().zip(found) {
-        if let Some(stored) = found {
+    for (plan, partner) in room_type.rate_plans.iter_mut().zip(partners) {
+        if let Some(stored) = partner {
             if ids == Ids::Derived || plan.id != stored.id {
                 plan.meal_plan = plan.meal_plan.or(stored.meal_plan);
                 plan.reference = plan.reference.take().or_else(|| stored.reference.clone());
@@ -140,35 +113,34 @@ fn unused<T: Copy + Ord>(derived: T, used: &BTreeSet<T>, another: impl Fn(T) -> 
 }
 
 /// Whether a new entry is the same as a stored one.
-type Rule<'a, T> = &'a dyn Fn(&T, &T) -> bool;
+type Rule<'a, Id> = &'a dyn Fn(&Key<'_, Id>, &Key<'_, Id>) -> bool;
 
 /// For each entry, the stored one that it is about. No stored one is matched twice.
-fn matches<'a, T: Entry>(
+fn matches<'a, T, Id: Copy + Ord>(
     new: &[T],
     stored: &'a [T],
     ids: Ids,
-    id_of_name: impl Fn(&str) -> T::Id,
+    key: fn(&T) -> Key<'_, Id>,
+    id_of_name: impl Fn(&str) -> Id,
 ) -> Vec<Option<&'a T>> {
     // Names are unique on sale only, so those on sale come first.
-    let (on_sale, off_sale): (Vec<&T>, Vec<&T>) = stored.iter().partition(|stored| stored.active());
+    let (on_sale, off_sale): (Vec<&T>, Vec<&T>) = stored.iter().partition(|stored| key(stored).active);
     let stored: Vec<&T> = on_sale.into_iter().chain(off_sale).collect();
-    let by_reference =
-        |new: &T, stored: &T| new.reference().is_some() && new.reference() == stored.reference();
-    let by_name = |new: &T, stored: &T| {
-        new.name() == stored.name() && (new.reference().is_none() || stored.reference().is_none())
-    };
-    let by_first_name =
-        |new: &T, stored: &T| stored.reference().is_none() && stored.id() == id_of_name(new.name());
-    let by_id = |new: &T, stored: &T| ids == Ids::Stored && new.id() == stored.id();
-    let rules: [Rule<'_, T>; 4] = [&by_id, &by_reference, &by_name, &by_first_name];
-    let mut found: Vec<Option<&T>> = vec![None; new.len()];
+    let rules: [Rule<'_, Id>; 4] = [
+        &|new, stored| ids == Ids::Stored && new.id == stored.id,
+        &|new, stored| new.reference.is_some() && new.reference == stored.reference,
+        &|new, stored| new.name == stored.name && (new.reference.is_none() || stored.reference.is_none()),
+        // The name that the stored one had at its creation.
+        &|new, stored| stored.reference.is_none() && stored.id == id_of_name(new.name),
+    ];
+    let mut partners: Vec<Option<&T>> = vec![None; new.len()];
     let mut matched = BTreeSet::new();
     for rule in rules {
-        for (new, found) in new.iter().zip(&mut found).filter(|(_, found)| found.is_none()) {
-            *found =
-                stored.iter().find(|stored| !matched.contains(&stored.id()) && rule(new, stored)).copied();
-            matched.extend(found.map(Entry::id));
+        for (new, partner) in new.iter().zip(&mut partners).filter(|(_, partner)| partner.is_none()) {
+            let is_same = |stored: &&T| !matched.contains(&key(stored).id) && rule(&key(new), &key(stored));
+            *partner = stored.iter().copied().find(is_same);
+            matched.extend(partner.map(|stored| key(stored).id));
         }
     }
-    found
+    partners
 }

@@ -43,40 +43,30 @@ mod time_of_day;
 pub mod tourist_tax;
 mod translation;
 
-pub use accounting::{AccountNumber, Accounting, ChartOfAccounts, DatevVat};
-pub use colour::{Colour, ColourError};
-pub use date::{Date, StayDates, StayError};
-pub use extra::{Article, BookedExtra, Extra, ExtraTax, ExtraUnit, Liability};
-pub use fee_kind::FeeKind;
-pub use hotel::{CashPayments, Hotel, HotelTimes, RatePlan, RoomType, SeasonFactors, with_postcode};
-pub use id::{
-    BlockId, ChannelMessageId, CompanyId, EndpointId, EnquiryId, EventId, ExtraId, FeedId, GuestId, HotelId,
-    IdError, InvoiceId, PaymentId, PhotoId, RatePlanId, RefundId, ReservationId, ReviewId, RoomId,
-    RoomTypeId, SecurityEntryId, StayId, UserId,
-};
-pub use inventory::Inventory;
-pub use invoicing::{DocumentNumber, Invoicing, iban_in_groups, is_iban};
-pub use mail_texts::{MailTexts, StayMail};
-pub use meal_plan::{MealPlan, MealPlanError};
-pub use money::{Currency, CurrencyError, Money};
-pub use payer::Payer;
-pub use payment_method::{HotelMethod, MethodKind, MethodText, NamedMethod};
-pub use price_rules::{
-    ChildAmount, Days, Derivation, Obstacle, PriceChange, PriceRules, Promotion, Season, SeasonalAmount,
-    StayRestriction,
-};
-pub use rates::{DERIVATIONS_MAX, Rates, RoomUse};
-pub use register::RegisterSettings;
-pub use restrictions::DayRestrictions;
-pub use room_details::{Bed, RoomDetails};
+pub use accounting::*;
+pub use colour::*;
+pub use date::*;
+pub use extra::*;
+pub use fee_kind::*;
+pub use hotel::*;
+pub use id::*;
+pub use inventory::*;
+pub use invoicing::*;
+pub use mail_texts::*;
+pub use meal_plan::*;
+pub use money::*;
+pub use payer::*;
+pub use payment_method::*;
+pub use price_rules::*;
+pub use rates::*;
+pub use register::*;
+pub use restrictions::*;
+pub use room_details::*;
 pub use tax::{Percent, PricePart, TaxAmount, TaxBase, TaxRule, TaxedNights};
-pub use tax_kind::{TaxKey, TaxKind, slug};
-pub use terms::{
-    Cancellation, CancellationPolicy, CancellationStep, NamedPaymentTerms, PaymentDue, PaymentTerms, Penalty,
-    WayToPay,
-};
-pub use time_of_day::{TimeOfDay, TimeOfDayError};
+pub use tax_kind::*;
+pub use terms::*;
+pub use time_of_day::*;
 pub use tourist_tax::{TaxDue, TouristTax};
-pub use translation::{Translation, translate};
+pub use translation::*;
 
 protocol::without_text!(Currency, Date, DocumentNumber, FeeKind, MealPlan, Money, Payer, Percent, TimeOfDay,);

@@ -103,5 +103,5 @@ pub const fn default_guests(rooms: u32) -> u32 {
 
 /// The guests who have a share of the meals in a night's price: all but children under 2, who stay free.
 pub fn diners(guests: u32, children: &[u8]) -> i64 {
-    guests.saturating_sub(children.iter().filter(|age| **age < 2).count() as u32).into()
+    persons(guests, children).into()
 }

@@ -32,13 +32,13 @@ impl DayRestrictions {
 
     /// The reasons, other than closed nights, that forbid a stay whose first and last day have these restrictions.
     pub fn obstacles(stay: StayDates, arrival: Self, departure: Self) -> impl Iterator<Item = Obstacle> {
-        let found = [
+        let checks = [
             (arrival.closed_to_arrival, Obstacle::Arrival),
             (departure.closed_to_departure, Obstacle::Departure),
             (stay.length() < u32::from(arrival.min_stay), Obstacle::TooShort),
             (arrival.max_stay.is_some_and(|most| stay.length() > u32::from(most)), Obstacle::TooLong),
         ];
-        found.into_iter().filter_map(|(applies, obstacle)| applies.then_some(obstacle))
+        checks.into_iter().filter_map(|(applies, obstacle)| applies.then_some(obstacle))
     }
 
     /// Whether a stay can be sold. `on` returns the restrictions of each day from check-in to check-out.

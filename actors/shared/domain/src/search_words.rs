@@ -31,18 +31,18 @@ const SPELLINGS: [Spelling; 3] = [Spelling::Plain, Spelling::German, Spelling::N
 
 /// The words of a stored text. A search finds it by their beginnings.
 pub fn indexed(text: &str) -> BTreeSet<String> {
-    let mut found = BTreeSet::new();
+    let mut all_words = BTreeSet::new();
     for spelling in SPELLINGS.into_iter().take(if text.is_ascii() { 1 } else { SPELLINGS.len() }) {
         let text = spelled(text, spelling);
-        found.extend(words(&text));
+        all_words.extend(words(&text));
         // O'Brien is also found as Brien.
-        found.extend(words(&text.replace('\'', " ")));
+        all_words.extend(words(&text.replace('\'', " ")));
         // Without spaces, a word can begin with any character.
         let run: Vec<char> =
             text.chars().filter(|letter| is_unspaced(*letter)).take(WORD_CHARS_MAX).collect();
-        found.extend((0..run.len()).map(|start| run[start..].iter().collect::<String>()));
+        all_words.extend((0..run.len()).map(|start| run[start..].iter().collect::<String>()));
     }
-    found
+    all_words
 }
 
 /// The words of a search, each in its spellings, which may be equal.

@@ -32,8 +32,9 @@ impl Translation {
 /// A text in a language (BCP 47); the original if it has no translation.
 pub fn translate<'a>(translations: &'a [Translation], language: &str, original: &'a str) -> &'a str {
     let language = crate::text::base_language(language);
-    let found = translations.iter().find(|known| known.language == language && known.original == original);
-    found.map_or(original, |translation| &translation.text)
+    let translation =
+        translations.iter().find(|known| known.language == language && known.original == original);
+    translation.map_or(original, |translation| &translation.text)
 }
 
 impl Hotel {

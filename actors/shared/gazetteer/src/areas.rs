@@ -78,10 +78,6 @@ pub(crate) struct Areas {
 }
 
 impl Areas {
-    pub fn new(names: Names) -> Self {
-        Self { names }
-    }
-
     pub fn region(&self, number: u16) -> &'static Region {
         &REGIONS[usize::from(number)]
     }

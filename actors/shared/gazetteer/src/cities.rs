@@ -43,7 +43,7 @@ impl Cities {
             others: names!("others.fst"),
             transliterations: names!("transliterations.fst"),
             codes: names!("codes.fst"),
-            areas: Areas::new(names!("areas.fst")),
+            areas: Areas { names: names!("areas.fst") },
         }
     }
 

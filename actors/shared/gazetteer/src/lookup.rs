@@ -25,20 +25,15 @@ const OTHER_NAME_POPULATION_MIN: u32 = 100_000;
 const HAN_SUFFIXES: [char; 7] = ['市', '都', '府', '县', '縣', '県', '시'];
 
 /// A text and the circumstances in which it is typed.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, derive_more::Debug)]
 pub struct Lookup<'a> {
     /// A name or the beginning of one, optionally followed by a region or a country.
     pub text: &'a str,
     /// The languages of the caller (ISO 639-1). Names in these languages count as much as English ones.
     pub languages: &'a [String],
     /// The number of hotels of a city.
+    #[debug(skip)]
     pub hotels: &'a dyn Fn(Rank) -> u32,
-}
-
-impl std::fmt::Debug for Lookup<'_> {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Lookup").field("text", &self.text).field("languages", &self.languages).finish()
-    }
 }
 
 /// A city that was found.
@@ -63,7 +58,7 @@ impl Cities {
         }
         let (name, mut candidates) = self.candidates(lookup, text, limit);
         candidates.truncate(limit);
-        candidates.iter().map(|candidate| self.found(&name, candidate)).collect()
+        candidates.iter().map(|candidate| self.describe(&name, candidate)).collect()
     }
 
     /// The city that a text selects: the first result of [`Cities::find`] of which the text is a whole name, or the code in
@@ -98,20 +93,20 @@ impl Cities {
         if sought.name.is_empty() || limit == 0 {
             return (sought.name, Vec::new());
         }
-        let found = self.matching(lookup, &sought, limit);
-        if found.iter().any(|one| one.tier < Tier::OtherPrefix) {
-            return (sought.name.clone(), self.with_similar(lookup, &sought, found));
+        let candidates = self.matching(lookup, &sought, limit);
+        if candidates.iter().any(|one| one.tier < Tier::OtherPrefix) {
+            return (sought.name.clone(), self.with_similar(lookup, &sought, candidates));
         }
         if sought.areas.is_empty() {
             for split in qualifier::at_spaces(&self.areas, &sought.name) {
-                let found = self.matching(lookup, &split, limit);
-                if !found.is_empty() {
-                    return (split.name, found);
+                let candidates = self.matching(lookup, &split, limit);
+                if !candidates.is_empty() {
+                    return (split.name, candidates);
                 }
             }
         }
-        if !found.is_empty() {
-            return (sought.name.clone(), self.with_similar(lookup, &sought, found));
+        if !candidates.is_empty() {
+            return (sought.name.clone(), self.with_similar(lookup, &sought, candidates));
         }
         let stem = sought.name.strip_suffix(HAN_SUFFIXES).filter(|stem| stem.chars().count() > 1);
         let stem = stem.map(|stem| Qualified { name: stem.to_owned(), areas: Vec::new() });
@@ -120,14 +115,14 @@ impl Cities {
             .then(|| Qualified { name: normalize(&deunicode::deunicode(&sought.name)), areas: Vec::new() });
         for further in stem.into_iter().chain(latin).filter(|further| !further.name.is_empty()) {
             let further = Qualified { name: further.name, areas: sought.areas.clone() };
-            let found = self.matching(lookup, &further, limit);
-            if !found.is_empty() {
-                return (further.name, found);
+            let candidates = self.matching(lookup, &further, limit);
+            if !candidates.is_empty() {
+                return (further.name, candidates);
             }
         }
-        let mut found = self.misspelled(lookup, &sought);
-        ranking::sort(&mut found);
-        (sought.name, found)
+        let mut candidates = self.misspelled(lookup, &sought);
+        ranking::sort(&mut candidates);
+        (sought.name, candidates)
     }
 
     /// Adds cities with hotels whose names are similar, if no city with hotels matches.
@@ -135,32 +130,32 @@ impl Cities {
         &self,
         lookup: &Lookup<'_>,
         sought: &Qualified,
-        mut found: Vec<Candidate>,
+        mut candidates: Vec<Candidate>,
     ) -> Vec<Candidate> {
-        if found.iter().all(|one| !one.has_hotels) {
+        if candidates.iter().all(|one| !one.has_hotels) {
             let similar = self.misspelled(lookup, sought).into_iter();
             let similar = similar.filter(|one| one.has_hotels && one.errors == 1 && one.order < PREFIX_ORDER);
-            let known: Vec<Rank> = found.iter().map(|one| one.rank).collect();
-            found.extend(similar.filter(|one| !known.contains(&one.rank)));
-            ranking::sort(&mut found);
+            let known: Vec<Rank> = candidates.iter().map(|one| one.rank).collect();
+            candidates.extend(similar.filter(|one| !known.contains(&one.rank)));
+            ranking::sort(&mut candidates);
         }
-        found
+        candidates
     }
 
     /// The cities that match without typing errors, in order.
     fn matching(&self, lookup: &Lookup<'_>, sought: &Qualified, limit: usize) -> Vec<Candidate> {
         let name = sought.name.as_str();
-        let mut found = Collected { cities: self, lookup, sought, candidates: Vec::new(), seen: Vec::new() };
+        let mut collected =
+            Collected { cities: self, lookup, sought, candidates: Vec::new(), seen: Vec::new() };
         let letters = name.chars().count();
 
         for rank in self.main.named(name) {
-            found.add_exact(rank);
+            collected.add_exact(rank);
         }
         for language in lookup.languages {
-            self.languages
-                .named(&format!("{language}{name}"))
-                .into_iter()
-                .for_each(|rank| found.add_exact(rank));
+            for rank in self.languages.named(&format!("{language}{name}")) {
+                collected.add_exact(rank);
+            }
         }
         let codes = self.codes.named(name);
         // `CAN` is Guangzhou, `can` the beginning of Cancún.
@@ -169,54 +164,49 @@ impl Cities {
         let (with_hotels, without): (Vec<u16>, Vec<u16>) =
             codes.into_iter().partition(|rank| (lookup.hotels)(Rank(*rank)) > 0);
         if capital {
-            with_hotels.iter().for_each(|rank| found.add(*rank, MatchKind::Code, Tier::CapitalCode));
+            with_hotels.iter().for_each(|rank| collected.add(*rank, MatchKind::Code, Tier::CapitalCode));
         }
         // Nothing comes before a city with hotels of exactly this name.
-        if limit == 1 && found.candidates.iter().any(|one| one.tier <= Tier::Exact) {
-            return found.sorted();
+        if limit == 1 && collected.candidates.iter().any(|one| one.tier <= Tier::Exact) {
+            return collected.sorted();
         }
         if sought.areas.is_empty() {
-            self.areas.names.named(name).into_iter().for_each(|area| found.add_area(area, Tier::Area));
+            self.areas.names.named(name).into_iter().for_each(|area| collected.add_area(area, Tier::Area));
         }
         for language in lookup.languages {
-            if let Some(node) = self.languages.walk(&format!("{language}{name}")) {
-                self.languages.below(node, |rank| found.add(rank, MatchKind::Prefix, Tier::Prefix));
-            }
+            self.languages.beginning_with(&format!("{language}{name}"), |rank| {
+                collected.add(rank, MatchKind::Prefix, Tier::Prefix);
+            });
         }
-        if let Some(node) = self.main.walk(name) {
-            self.main.below(node, |rank| found.add_prefix(rank, name));
-        }
+        self.main.beginning_with(name, |rank| collected.add_prefix(rank, name));
         for rank in with_hotels.into_iter().chain(without) {
-            found.add(rank, MatchKind::Code, Tier::Code);
+            collected.add(rank, MatchKind::Code, Tier::Code);
         }
         if sought.areas.is_empty() && letters > 3 {
-            let mut areas = Vec::new();
-            if let Some(node) = self.areas.names.walk(name) {
-                self.areas.names.below(node, |area| areas.push(area));
-            }
-            areas.sort_unstable();
-            areas.dedup();
-            areas.into_iter().take(AREA_CITIES_MAX).for_each(|area| found.add_area(area, Tier::AreaPrefix));
+            let areas = self.areas.names.sorted_beginning_with(name);
+            areas
+                .into_iter()
+                .take(AREA_CITIES_MAX)
+                .for_each(|area| collected.add_area(area, Tier::AreaPrefix));
         }
-        if letters > 1
-            && let Some(node) = self.words.walk(name)
-        {
-            self.words.below(node, |rank| found.add(rank, MatchKind::Word, Tier::Word));
+        if letters > 1 {
+            self.words.beginning_with(name, |rank| collected.add(rank, MatchKind::Word, Tier::Word));
         }
         for rank in self.others.named(name) {
-            found.add(rank, MatchKind::OtherName, Tier::OtherExact);
+            collected.add(rank, MatchKind::OtherName, Tier::OtherExact);
         }
-        if found.candidates.len() < limit && letters >= OTHER_PREFIX_LETTERS_MIN {
-            if let Some(node) = self.others.walk(name) {
-                self.others.below(node, |rank| found.add(rank, MatchKind::OtherPrefix, Tier::OtherPrefix));
-            }
+        if collected.candidates.len() < limit && letters >= OTHER_PREFIX_LETTERS_MIN {
+            self.others
+                .beginning_with(name, |rank| collected.add(rank, MatchKind::OtherPrefix, Tier::OtherPrefix));
             let rules = self.transliterations.named(name);
-            rules.into_iter().for_each(|rank| found.add(rank, MatchKind::OtherName, Tier::Transliteration));
+            rules
+                .into_iter()
+                .for_each(|rank| collected.add(rank, MatchKind::OtherName, Tier::Transliteration));
         }
-        found.sorted()
+        collected.sorted()
     }
 
-    fn found(&self, name: &str, candidate: &Candidate) -> Found {
+    fn describe(&self, name: &str, candidate: &Candidate) -> Found {
         let city = records::city(candidate.rank);
         let name = match candidate.kind {
             MatchKind::Code => name.to_uppercase(),
@@ -284,7 +274,7 @@ impl Collected<'_> {
     }
 
     fn add(&mut self, rank: u16, kind: MatchKind, tier: Tier) {
-        self.push(rank, kind, tier, None);
+        self.push(Candidate::new(rank, kind, tier));
     }
 
     /// Adds a city, a name of which begins with the text: `to` is the beginning of Toronto rather than of Torino, which is shown
@@ -292,31 +282,10 @@ impl Collected<'_> {
     fn add_prefix(&mut self, rank: u16, text: &str) {
         let is_shown = || normalize(records::city(Rank(rank)).name).starts_with(text);
         let order = usize::from((self.lookup.hotels)(Rank(rank)) > 0 && !is_shown());
-        self.push_candidate(Candidate {
-            rank: Rank(rank),
-            kind: MatchKind::Prefix,
-            tier: Tier::Prefix,
-            has_hotels: false,
-            area: None,
-            errors: 0,
-            order,
-        });
+        self.push(Candidate { order, ..Candidate::new(rank, MatchKind::Prefix, Tier::Prefix) });
     }
 
-    fn push(&mut self, rank: u16, kind: MatchKind, tier: Tier, area: Option<(u16, usize)>) {
-        let (area, order) = area.map_or((None, 0), |(area, position)| (Some(area), position));
-        self.push_candidate(Candidate {
-            rank: Rank(rank),
-            kind,
-            tier,
-            has_hotels: false,
-            area,
-            errors: 0,
-            order,
-        });
-    }
-
-    pub(crate) fn push_candidate(&mut self, candidate: Candidate) {
+    pub(crate) fn push(&mut self, candidate: Candidate) {
         if self.seen.is_empty() {
             self.seen = vec![0; records::count().div_ceil(64)];
         }
@@ -352,7 +321,11 @@ impl Collected<'_> {
         }
         for (position, rank) in shown.into_iter().enumerate() {
             let order = if is_ordered { position } else { 0 };
-            self.push(rank.0, MatchKind::Area, tier, Some((number, order)));
+            self.push(Candidate {
+                area: Some(number),
+                order,
+                ..Candidate::new(rank.0, MatchKind::Area, tier)
+            });
         }
     }
 

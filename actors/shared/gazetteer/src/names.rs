@@ -64,13 +64,13 @@ impl Names {
     }
 
     /// Passes on the number of every name that begins at the root and goes through a node, in no order.
-    pub fn below(&self, start: Node, mut found: impl FnMut(u16)) {
+    pub fn below(&self, start: Node, mut visit: impl FnMut(u16)) {
         let mut unread = vec![start];
         let mut names = 0;
         while let Some(Node { addr, output }) = unread.pop() {
             let node = self.0.node(addr);
             if node.is_final() {
-                found((output + node.final_output().value()) as u16);
+                visit((output + node.final_output().value()) as u16);
                 names += 1;
                 if names >= NAMES_MAX {
                     return;
@@ -80,6 +80,22 @@ impl Names {
                 unread.push(Node { addr: transition.addr, output: output + transition.out.value() });
             }
         }
+    }
+
+    /// [`Self::below`] for the names that begin with a text.
+    pub fn beginning_with(&self, text: &str, visit: impl FnMut(u16)) {
+        if let Some(node) = self.walk(text) {
+            self.below(node, visit);
+        }
+    }
+
+    /// The same numbers, distinct and in ascending order.
+    pub fn sorted_beginning_with(&self, text: &str) -> Vec<u16> {
+        let mut numbers = Vec::new();
+        self.beginning_with(text, |number| numbers.push(number));
+        numbers.sort_unstable();
+        numbers.dedup();
+        numbers
     }
 
     /// The nodes at which the beginning of a name matches a query with typing errors. The first two letters are right, or

@@ -54,6 +54,12 @@ pub(crate) struct Candidate {
     pub order: usize,
 }
 
+impl Candidate {
+    pub const fn new(rank: u16, kind: MatchKind, tier: Tier) -> Self {
+        Self { rank: Rank(rank), kind, tier, has_hotels: false, area: None, errors: 0, order: 0 }
+    }
+}
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Tier {
     CapitalCode,

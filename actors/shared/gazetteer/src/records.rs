@@ -51,8 +51,8 @@ fn degrees(rank: usize, field: usize) -> f64 {
     f64::from(i32::from_le_bytes(word(rank, field))) / 100_000.0
 }
 
-fn ordered(order: &[u8], at: usize) -> Rank {
-    Rank(u16::from_le_bytes([order[at * 2], order[at * 2 + 1]]))
+fn to_rank(bytes: &[u8; 2]) -> Rank {
+    Rank(u16::from_le_bytes(*bytes))
 }
 
 /// The city with this rank.
@@ -102,18 +102,9 @@ pub(crate) fn population(rank: Rank) -> u32 {
 
 /// The rank of the city with this GeoNames id.
 pub(crate) fn by_id(id: u32) -> Option<Rank> {
-    let mut low = 0;
-    let mut high = count();
-    while low < high {
-        let middle = low.midpoint(high);
-        let rank = ordered(BY_ID, middle);
-        match u32::from_le_bytes(word(usize::from(rank.0), 0)).cmp(&id) {
-            std::cmp::Ordering::Less => low = middle + 1,
-            std::cmp::Ordering::Equal => return Some(rank),
-            std::cmp::Ordering::Greater => high = middle,
-        }
-    }
-    None
+    let (ranks, _) = BY_ID.as_chunks();
+    let at = ranks.binary_search_by_key(&id, |rank| u32::from_le_bytes(word(to_rank(rank).0.into(), 0)));
+    Some(to_rank(&ranks[at.ok()?]))
 }
 
 /// The rank of the city with the nearest centre, and the distance in metres. `None` if no city is within `metres_max`.
@@ -124,14 +115,9 @@ pub(crate) fn nearest(latitude: f64, longitude: f64, metres_max: f64) -> Option<
 /// The ranks of the cities whose centres are within a distance, with their distances in metres.
 pub(crate) fn within(latitude: f64, longitude: f64, metres_max: f64) -> impl Iterator<Item = (Rank, f64)> {
     let range = metres_max / METRES_PER_DEGREE_MIN;
-    let mut low = 0;
-    let mut high = count();
-    while low < high {
-        let middle = low.midpoint(high);
-        let north = degrees(usize::from(ordered(BY_LATITUDE, middle).0), 2);
-        if north < latitude - range { low = middle + 1 } else { high = middle }
-    }
-    let near = (low..count()).map(|at| ordered(BY_LATITUDE, at));
+    let (ranks, _) = BY_LATITUDE.as_chunks();
+    let first = ranks.partition_point(|rank| degrees(to_rank(rank).0.into(), 2) < latitude - range);
+    let near = ranks[first..].iter().map(to_rank);
     near.take_while(move |rank| degrees(usize::from(rank.0), 2) <= latitude + range)
         .map(move |rank| {
             let at = usize::from(rank.0);

@@ -40,7 +40,7 @@ static LINES: LazyLock<Vec<Line>> = LazyLock::new(|| {
 });
 
 impl Region {
-    fn of(area: Area) -> Self {
+    fn new(area: Area) -> Self {
         match area {
             Area::Other(line) => Self(LINES[line].same_as.map_or(area, Area::Region)),
             Area::Country(_) | Area::Region(_) => Self(area),
@@ -106,26 +106,21 @@ impl Cities {
 
     /// At most `limit` regions of which a name begins with a normalized text, each with that name.
     pub fn regions_beginning(&self, text: &str, limit: usize) -> Vec<(Region, &'static str)> {
-        let mut numbers = Vec::new();
-        if let Some(node) = self.areas.names.walk(text) {
-            self.areas.names.below(node, |number| numbers.push(number));
-        }
-        numbers.sort_unstable();
-        numbers.dedup();
+        let numbers = self.areas.names.sorted_beginning_with(text);
         self.with_names(numbers.into_iter().take(limit).map(|number| self.areas.area(number)).collect(), text)
     }
 
     fn with_names(&self, areas: Vec<Area>, text: &str) -> Vec<(Region, &'static str)> {
-        let mut found: Vec<_> =
-            areas.into_iter().map(|area| (Region::of(area), self.areas.name(area, text))).collect();
-        found.sort_by_key(|(region, _)| *region);
-        found.dedup_by_key(|(region, _)| *region);
-        found
+        let mut regions: Vec<_> =
+            areas.into_iter().map(|area| (Region::new(area), self.areas.name(area, text))).collect();
+        regions.sort_by_key(|(region, _)| *region);
+        regions.dedup_by_key(|(region, _)| *region);
+        regions
     }
 
     /// The regions that a normalized text can mean in an address: `colorado`, `co`, `usa`.
     pub fn regions_in_address(&self, text: &str) -> Vec<Region> {
-        self.areas.qualifying(text).into_iter().map(Region::of).collect()
+        self.areas.qualifying(text).into_iter().map(Region::new).collect()
     }
 
     /// The most important city of a region.

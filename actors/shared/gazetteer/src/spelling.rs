@@ -19,22 +19,16 @@ impl Cities {
     /// transposed.
     pub(crate) fn misspelled(&self, lookup: &Lookup<'_>, sought: &Qualified) -> Vec<Candidate> {
         let letters = sought.name.chars().count();
-        let mut found = Collected { cities: self, lookup, sought, candidates: Vec::new(), seen: Vec::new() };
+        let mut collected =
+            Collected { cities: self, lookup, sought, candidates: Vec::new(), seen: Vec::new() };
         for errors in 1..=errors_allowed(letters) {
             let Some(pattern) = Pattern::new(&sought.name, errors) else { break };
             let similar = [&self.main, &self.others].map(|names| (names, names.similar(&pattern)));
             let mut add = |rank: u16, order: usize| {
-                let kind = MatchKind::Spelling;
-                let tier = Tier::Spelling;
-                let rank = Rank(rank);
-                found.push_candidate(Candidate {
-                    rank,
-                    kind,
-                    tier,
-                    has_hotels: false,
-                    area: None,
+                collected.push(Candidate {
                     errors,
                     order,
+                    ..Candidate::new(rank, MatchKind::Spelling, Tier::Spelling)
                 });
             };
             for (order, (names, nodes)) in similar.iter().enumerate() {
@@ -50,10 +44,10 @@ impl Cities {
                 }
             }
             // One error more is tried while no city with hotels is found.
-            if found.candidates.iter().any(|one| one.has_hotels) {
+            if collected.candidates.iter().any(|one| one.has_hotels) {
                 break;
             }
         }
-        found.candidates
+        collected.candidates
     }
 }

@@ -39,7 +39,11 @@ impl HotelInput {
     pub fn of(hotel: &Hotel) -> Self {
         let room_type = |stored: &RoomType| RoomTypeInput {
             room_type: RoomType { rate_plans: Vec::new(), ..stored.clone() },
-            rate_plans: stored.rate_plans.iter().map(|plan| RatePlanInput::of(plan, stored)).collect(),
+            rate_plans: stored
+                .rate_plans
+                .iter()
+                .map(|plan| RatePlanInput::from_stored(plan, stored))
+                .collect(),
         };
         let room_types = hotel.room_types.iter().map(room_type).collect();
         Self { hotel: Hotel { room_types: Vec::new(), ..hotel.clone() }.with_listed_taxes(), room_types }
@@ -75,7 +79,7 @@ impl HotelInput {
     /// The `faults` of reading the input, with those between its parts.
     pub fn resolve(mut self, stored: Option<&Hotel>, mut faults: Faults) -> Result<Hotel, Faults> {
         self.identify(stored);
-        self.follow_room_types(stored, &mut faults);
+        self.rename_room_types_of_charges(stored, &mut faults);
         super::taxes::resolve(&mut self.hotel, stored, &mut faults);
         self.hotel.check_acknowledgements(stored, &mut faults);
         let mut room_types = Vec::new();
@@ -119,7 +123,7 @@ impl HotelInput {
     }
 
     /// Compulsory charges keep their room types under new names. A list that is new or has changed must name known ones.
-    fn follow_room_types(&mut self, stored: Option<&Hotel>, faults: &mut Faults) {
+    fn rename_room_types_of_charges(&mut self, stored: Option<&Hotel>, faults: &mut Faults) {
         let (old_types, old_extras) =
             stored.map_or((&[][..], &[][..]), |hotel| (&hotel.room_types[..], &hotel.extras[..]));
         let new_types = || self.room_types.iter().map(|input| &input.room_type);

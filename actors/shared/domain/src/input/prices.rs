@@ -113,7 +113,7 @@ pub struct DerivationRule {
 }
 
 impl DerivationRule {
-    pub(super) fn of(base: &RatePlan, change: PriceChange) -> Self {
+    pub(super) fn new(base: &RatePlan, change: PriceChange) -> Self {
         let none = Self { rate_plan: base.name.clone(), base: Some(base.id), ..Self::blank() };
         match change {
             PriceChange::PercentOff(percent) => Self { percent: Some(-percent.to_f64()), ..none },

@@ -38,14 +38,14 @@ pub struct RatePlanInput {
 }
 
 impl RatePlanInput {
-    pub(super) fn of(stored: &RatePlan, room_type: &RoomType) -> Self {
+    pub(super) fn from_stored(stored: &RatePlan, room_type: &RoomType) -> Self {
         let mut plan = stored.clone();
         let mut seasons = BTreeSet::new();
         let derivation = plan.rules.derived_from.take();
         let prices = &mut plan.rules.seasonal_amounts;
         prices.retain(|price| price.season.clone().is_none_or(|name| seasons.insert(name)));
         prices.iter_mut().filter(|price| price.season.is_some()).for_each(|price| price.nights = Days::ALL);
-        let rule = |one: Derivation| Some(DerivationRule::of(room_type.rate_plan(one.base)?, one.change));
+        let rule = |one: Derivation| Some(DerivationRule::new(room_type.rate_plan(one.base)?, one.change));
         Self {
             amount: Some(plan.amount),
             derived_from: derivation.and_then(rule),

@@ -84,7 +84,7 @@ pub(super) fn check(hotel: &Hotel, faults: &mut Faults) {
             faults.require("name", !is_repeated, Code::new("tax-repeated"));
             let is_second = tax.kind == TaxKind::Vat && overlapping.any(|above| above.kind == TaxKind::Vat);
             faults.require("kind", !is_second, Code::new("second-vat"));
-            faults.require("valid_from", !follows_vat_gap(hotel, tax), Code::new("vat-gap"));
+            faults.require("valid_from", !begins_after_vat_gap(hotel, tax), Code::new("vat-gap"));
             if !tax.is_for_nights() {
                 faults.require("kind", tax.kind != TaxKind::Tourist, Code::new("tourist-tax-without-nights"));
                 // An extra finds the next rate of its tax by the name and the date.
@@ -125,7 +125,7 @@ pub(super) fn check(hotel: &Hotel, faults: &mut Faults) {
 }
 
 /// Whether `tax` is a VAT that begins after nights without one, on a part of the price that had a VAT before them.
-fn follows_vat_gap(hotel: &Hotel, tax: &TaxRule) -> bool {
+fn begins_after_vat_gap(hotel: &Hotel, tax: &TaxRule) -> bool {
     let Some(eve) = tax.valid_from.map(|first| first.plus_days(-1)) else { return false };
     [PricePart::Room, PricePart::Meals].into_iter().any(|part| {
         let is_vat = |rule: &TaxRule| rule.kind == TaxKind::Vat && rule.covers(part);
@@ -210,8 +210,8 @@ fn identify(hotel: &mut Hotel, stored: &Hotel) {
 fn keep_ids<T: Listed>(new: &mut [T], stored: &[T], taken: &mut BTreeSet<String>) {
     for likeness in (1..=LIKENESS_MAX).rev() {
         for tax in new.iter_mut().filter(|tax| tax.id().is_empty()) {
-            let found = stored.iter().find(|old| tax.likeness(old) == likeness && !taken.contains(old.id()));
-            if let Some(old) = found {
+            let alike = stored.iter().find(|old| tax.likeness(old) == likeness && !taken.contains(old.id()));
+            if let Some(old) = alike {
                 taken.insert(old.id().to_owned());
                 tax.set_id(old.id().to_owned());
             }

@@ -83,7 +83,7 @@ impl Fee {
         faults.require("fee_nights", percent.min(nights) <= Some(0), Code::new("fee-twice"));
     }
 
-    fn of(penalty: Penalty) -> Self {
+    fn new(penalty: Penalty) -> Self {
         match penalty {
             Penalty::Percent(percent) => Self { fee_percent: Some(percent), fee_nights: None },
             Penalty::Nights(nights) => Self { fee_percent: None, fee_nights: Some(nights) },
@@ -130,8 +130,8 @@ impl From<CancellationRule> for Cancellation {
 
 impl From<Cancellation> for CancellationRule {
     fn from(Cancellation { free_until_hours, penalty, steps }: Cancellation) -> Self {
-        let step = |CancellationStep { hours_before, penalty }| Step { hours_before, fee: Fee::of(penalty) };
-        Self { free_until_hours, fee: Fee::of(penalty), steps: steps.into_iter().map(step).collect() }
+        let step = |CancellationStep { hours_before, penalty }| Step { hours_before, fee: Fee::new(penalty) };
+        Self { free_until_hours, fee: Fee::new(penalty), steps: steps.into_iter().map(step).collect() }
     }
 }
 
