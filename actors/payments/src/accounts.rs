@@ -82,16 +82,16 @@ pub(crate) fn attention(view: &View<'_>) -> Vec<String> {
 
 /// Checks that each hotel has at most one current account, and that every account has the store's mode.
 pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
-    let mut found = Vec::new();
+    let mut violations = Vec::new();
     let mut current = BTreeSet::new();
     let bank = view.get(&BANK, &0);
     for ((hotel, id), account) in view.all(&ACCOUNTS) {
         if account.ended_at.is_none() && !current.insert(hotel) {
-            found.push(format!("{hotel}: {id} is not its only current account"));
+            violations.push(format!("{hotel}: {id} is not its only current account"));
         }
         if bank.is_some_and(|bank| bank != account.secrets.keys.mode) {
-            found.push(format!("{hotel}: {id} is of another mode than the store"));
+            violations.push(format!("{hotel}: {id} is of another mode than the store"));
         }
     }
-    found
+    violations
 }

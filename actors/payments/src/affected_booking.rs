@@ -16,8 +16,8 @@ pub async fn affected_guest(
     bank: &Bank,
     details: &FindingDetails,
 ) -> Result<Option<(Guest, String)>, String> {
-    let found = booking(client, own, Some(bank), details).await?;
-    Ok(found
+    let booked = booking(client, own, Some(bank), details).await?;
+    Ok(booked
         .map(|one| (Guest { name: one.guest_name, email: one.guest_email, phone: None }, one.guest_language)))
 }
 

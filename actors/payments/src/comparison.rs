@@ -52,16 +52,16 @@ fn is_recorded(view: &View<'_>, object: &Recorded) -> bool {
 /// The payments in this shard that have one of the given intents.
 #[group::handler]
 fn intent_payments(view: &View<'_>, request: &FindIntentPayments) -> Vec<IntentPayment> {
-    let mut found = Vec::new();
+    let mut payments = Vec::new();
     for intent in request.intents.iter().take(PAGE_MAX as usize) {
         let prefix = (intent_key(intent),);
         for ((_, payment), ()) in view.scan(&BY_INTENT, &prefix) {
             if view.get(&PAYMENTS, &payment).is_some_and(|record| record.intent.as_ref() == Some(intent)) {
-                found.push(IntentPayment { intent: intent.clone(), payment });
+                payments.push(IntentPayment { intent: intent.clone(), payment });
             }
         }
     }
-    found
+    payments
 }
 
 fn was_charged_twice(view: &View<'_>, payment: PaymentId) -> bool {

@@ -70,8 +70,8 @@ async fn settled(
 ) -> Result<Payment, Failure<Refusal>> {
     let deadline = (Instant::now() + wait).min(call.deadline.checked_sub(MARGIN).unwrap_or(call.deadline));
     // The idempotency key belongs to the command, not to the query.
-    let found = client.call(&Call { key: None, deadline, ..call.clone() }, request).await?;
-    found.ok_or_else(|| Unavailable::new(Why::Unknown).into())
+    let payment = client.call(&Call { key: None, deadline, ..call.clone() }, request).await?;
+    payment.ok_or_else(|| Unavailable::new(Why::Unknown).into())
 }
 
 /// Looks up the payment for an event about a dispute or a dashboard refund, which refer only to an intent.
@@ -86,8 +86,8 @@ pub(crate) async fn with_payment(
     let lacks_payment = event.payment.is_none() && (event.is_of_refund || event.is_of_dispute());
     if let Some(intent) = event.intent.clone().filter(|_| lacks_payment) {
         let call = Call { key: None, ..call.clone() };
-        let found = client.call_every_shard(&call, FindIntentPayments { intents: vec![intent] }).await?;
-        event.payment = found.iter().flatten().next().map(|one| one.payment);
+        let replies = client.call_every_shard(&call, FindIntentPayments { intents: vec![intent] }).await?;
+        event.payment = replies.iter().flatten().next().map(|one| one.payment);
     }
     Ok(event)
 }

@@ -13,27 +13,27 @@ use crate::{comparison, numbers};
 
 /// The violations of all invariants.
 pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
-    let mut found = Vec::new();
+    let mut violations = Vec::new();
     let mut live: BTreeMap<ReservationId, PaymentId> = BTreeMap::new();
     for (id, record) in view.all(&PAYMENTS) {
-        found.extend(refunds_never_exceed_what_was_captured(id, &record));
-        found.extend(success_has_an_intent_and_a_receipt(id, &record));
-        found.extend(each_refund_that_succeeded_has_a_refund_receipt(id, &record));
-        found.extend(a_mismatch_is_refunded_in_full(id, &record));
-        found.extend(replacements_of_refunds_exist(id, &record));
-        found.extend(a_void_moves_no_money(id, &record));
-        found.extend(documents_have_their_texts_until_an_erasure(view, &record));
+        violations.extend(refunds_never_exceed_what_was_captured(id, &record));
+        violations.extend(success_has_an_intent_and_a_receipt(id, &record));
+        violations.extend(each_refund_that_succeeded_has_a_refund_receipt(id, &record));
+        violations.extend(a_mismatch_is_refunded_in_full(id, &record));
+        violations.extend(replacements_of_refunds_exist(id, &record));
+        violations.extend(a_void_moves_no_money(id, &record));
+        violations.extend(documents_have_their_texts_until_an_erasure(view, &record));
         if record.stage.is_open()
             && let Some(other) = live.insert(record.reservation, id)
         {
-            found.push(format!("{}: {other} and {id} are both open", record.reservation));
+            violations.push(format!("{}: {other} and {id} are both open", record.reservation));
         }
     }
-    found.extend(numbers::have_no_gap(view, &RECEIPTS, &LAST_RECEIPT, "receipt"));
-    found.extend(numbers::have_no_gap(view, &REFUND_RECEIPTS, &LAST_REFUND_RECEIPT, "refund receipt"));
-    found.extend(comparison::waiting_for_staff(view));
-    found.extend(crate::accounts::violations(view));
-    found
+    violations.extend(numbers::have_no_gap(view, &RECEIPTS, &LAST_RECEIPT, "receipt"));
+    violations.extend(numbers::have_no_gap(view, &REFUND_RECEIPTS, &LAST_REFUND_RECEIPT, "refund receipt"));
+    violations.extend(comparison::waiting_for_staff(view));
+    violations.extend(crate::accounts::violations(view));
+    violations
 }
 
 fn refunds_never_exceed_what_was_captured(id: PaymentId, record: &Record) -> Option<String> {

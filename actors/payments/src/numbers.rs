@@ -76,21 +76,21 @@ pub(crate) fn have_no_gap(
     last_numbers: &Tree<HotelId, LastNumber>,
     name: &str,
 ) -> Vec<String> {
-    let mut found = Vec::new();
+    let mut violations = Vec::new();
     let mut last: BTreeMap<(HotelId, bool), DocumentNumber> = BTreeMap::new();
     for ((hotel, is_test, series, position), _) in view.all(documents) {
         let number = DocumentNumber { series, position };
         let before = last.insert((hotel, is_test), number).unwrap_or_default();
         if !number.follows(before) {
-            found.push(format!("{hotel}: {name} {number} follows {name} {before}"));
+            violations.push(format!("{hotel}: {name} {number} follows {name} {before}"));
         }
     }
     for (hotel, LastNumber { number, test, .. }) in view.all(last_numbers) {
         for (is_test, number) in [(false, number.in_series()), (true, test.0.in_series())] {
             if last.get(&(hotel, is_test)).copied().unwrap_or_default() != number {
-                found.push(format!("{hotel}: the last {name} should be {number}"));
+                violations.push(format!("{hotel}: the last {name} should be {number}"));
             }
         }
     }
-    found
+    violations
 }

@@ -111,7 +111,7 @@ fn list_payments(
             && record.is_visible_to(caller);
         matches.then(|| (PaymentCursor { created_at: at, payment: id }, record.shown_to(caller).to_payment()))
     };
-    let found: Vec<(PaymentCursor, Payment)> = if needs_attention && updated_since.is_none() {
+    let page: Vec<(PaymentCursor, Payment)> = if needs_attention && updated_since.is_none() {
         // Few payments need attention, so one index serves all callers.
         let rows = view.scan_after(&ATTENTION, &(), &after, true);
         rows.map(|(row, ())| row).filter_map(matching).take(limit).collect()
@@ -134,8 +134,8 @@ fn list_payments(
         }
         merged(lists).map(|Reverse(row)| row).filter_map(matching).take(limit).collect()
     };
-    let scanned_to = found.last().filter(|_| found.len() == limit).map(|(position, _)| *position);
-    Ok(PaymentPage { items: found.into_iter().map(|(_, payment)| payment).collect(), scanned_to })
+    let scanned_to = page.last().filter(|_| page.len() == limit).map(|(position, _)| *position);
+    Ok(PaymentPage { items: page.into_iter().map(|(_, payment)| payment).collect(), scanned_to })
 }
 
 /// The readers in [`LISTS`] that have the payments which the caller may see, at this hotel or anywhere.

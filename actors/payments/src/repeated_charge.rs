@@ -59,14 +59,14 @@ async fn candidates(with: &Reconciliation<'_>, record: &Record, intent: &str) ->
         let is_same = other.payment == record.id || (other.reservation == record.reservation && has_key);
         is_same && may_charge && other.snapshot.intent != intent
     };
-    let mut found = Vec::new();
+    let mut candidates = Vec::new();
     let mut after = None::<String>;
     loop {
         let page = with.bank.list_charges(from, customer, after.as_deref()).await?;
-        found.extend(page.items.into_iter().filter(is_candidate));
+        candidates.extend(page.items.into_iter().filter(is_candidate));
         after = page.next;
         if after.is_none() {
-            return Ok(found);
+            return Ok(candidates);
         }
     }
 }

@@ -140,18 +140,18 @@ impl Api {
         let after: Option<PaymentCursor> = cursors.decode(&filters, cursor.0)?;
         let call = caller.call();
         let mut unreachable = Vec::new();
-        let mut found = match &reservation_id.0 {
+        let mut listed = match &reservation_id.0 {
             Some(id) => {
                 let reservation: ReservationId = api_types::id_in_body(id, "/reservation_id")?;
-                let mut found = self.call(&call, ListReservationPayments { reservation }).await?;
-                found.retain(|payment| {
+                let mut listed = self.call(&call, ListReservationPayments { reservation }).await?;
+                listed.retain(|payment| {
                     hotel.is_none_or(|hotel| payment.hotel == Some(hotel))
                         && status.is_none_or(|status| payment.status == status)
                         && (!needs_attention || !payment.attention.is_empty())
                         && updated_since.is_none_or(|since| payment.changed_at >= since)
                         && after.is_none_or(|after| payment.position() < after)
                 });
-                found
+                listed
             }
             None => {
                 let limit = u32::try_from(limit.0.get()).unwrap_or(u32::MAX).saturating_add(1);
@@ -169,8 +169,8 @@ impl Api {
                 pages.replies.into_iter().flatten().collect()
             }
         };
-        found.sort_by_key(|payment| std::cmp::Reverse(payment.position()));
-        let page = cursors.page(found, limit.0, &filters, payments::Payment::position);
+        listed.sort_by_key(|payment| std::cmp::Reverse(payment.position()));
+        let page = cursors.page(listed, limit.0, &filters, payments::Payment::position);
         Ok(Json(Page { unreachable, ..page.map(Payment::from) }))
     }
 

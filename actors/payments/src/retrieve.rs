@@ -29,7 +29,7 @@ pub(crate) fn unknown(
     known: &[RefundRow],
     instead_of: Option<RefundId>,
 ) -> Option<BankReport> {
-    refunds.retain(|found| !found.is_void() && known.iter().all(|row| row.id != found.refund));
+    refunds.retain(|listed| !listed.is_void() && known.iter().all(|row| row.id != listed.refund));
     refunds.reverse();
     (!refunds.is_empty()).then_some(BankReport::RefundsFound { refunds, instead_of })
 }

@@ -119,16 +119,16 @@ pub(super) fn is_unread(turn: &Turn<'_>, record: &Record) -> bool {
 
 /// Whether an intent may be restored as a payment. A hotel can write any metadata in its own account, so an
 /// intent found there must be for a booking at that hotel, and must not refer to another account's payment.
-pub(super) fn may_enter(turn: &Turn<'_>, found: &EnterIntent) -> bool {
-    let Some(&(hotel, _)) = found.account.as_ref() else { return true };
+pub(super) fn may_enter(turn: &Turn<'_>, request: &EnterIntent) -> bool {
+    let Some(&(hotel, _)) = request.account.as_ref() else { return true };
     let is_same = |record: Record| {
-        record.reservation == found.reservation
-            && (record.account == found.account || record.hotel().is_none())
+        record.reservation == request.reservation
+            && (record.account == request.account || record.hotel().is_none())
     };
-    found.payment.slot() == hotel.slot()
-        && found.reservation.slot() == hotel.slot()
-        && found.payable.as_ref().is_none_or(|payable| payable.hotel == hotel)
-        && turn.get(&PAYMENTS, &found.payment).is_none_or(is_same)
+    request.payment.slot() == hotel.slot()
+        && request.reservation.slot() == hotel.slot()
+        && request.payable.as_ref().is_none_or(|payable| payable.hotel == hotel)
+        && turn.get(&PAYMENTS, &request.payment).is_none_or(is_same)
 }
 
 /// Starts the accounts' passes when the server's pass begins. After a data loss, a running pass covers too

@@ -18,7 +18,7 @@ pub(super) fn disputes_found(turn: &mut Turn<'_>, mut record: Record, disputes: 
         let index = record.disputes.iter().position(|known| known.reference == dispute.reference);
         match index {
             _ if amount.currency != currency || amount.amount <= 0 => continue,
-            Some(index) if follows(&dispute, &record.disputes[index]) => record.disputes[index] = dispute,
+            Some(index) if is_newer(&dispute, &record.disputes[index]) => record.disputes[index] = dispute,
             None if record.disputes.len() < DISPUTES_MAX => record.disputes.push(dispute),
             Some(_) | None => continue,
         }
@@ -34,7 +34,7 @@ pub(super) fn disputes_found(turn: &mut Turn<'_>, mut record: Record, disputes: 
 
 /// Whether `report` is newer than `known`. A result from a list can be older than a webhook that has already
 /// been applied.
-fn follows(report: &Dispute, known: &Dispute) -> bool {
+fn is_newer(report: &Dispute, known: &Dispute) -> bool {
     let stage = |dispute: &Dispute| match dispute.state.status {
         _ if dispute.state.is_inquiry => 0,
         DisputeStatus::NeedsResponse | DisputeStatus::UnderReview => 1,

@@ -29,7 +29,7 @@ fn enter_intent(turn: &mut Turn<'_>, request: EnterIntent) {
         // An open payment is compared again once it has ended.
         Some(record) if record.stage.is_open() || !is_charged => return,
         Some(record) if record.captured > 0 => {
-            return finding::found(turn, &record, FindingKind::ChargedTwice);
+            return finding::raise(turn, &record, FindingKind::ChargedTwice);
         }
         // The payment failed before its intent was recorded.
         Some(record) => record,
@@ -46,7 +46,7 @@ fn enter_intent(turn: &mut Turn<'_>, request: EnterIntent) {
         record.card = intent.card;
         succeed::issue_receipt(turn, &mut record, amount);
         save(turn, &record);
-        finding::found(turn, &record, FindingKind::PaymentLost);
+        finding::raise(turn, &record, FindingKind::PaymentLost);
         // Not `PaymentSucceeded`, to which `reservations` would respond with a refund if the payment is not
         // due.
         finding::send(turn, &record);
@@ -77,7 +77,7 @@ fn enter_saved_card(turn: &mut Turn<'_>, EnterSavedCard { found: request, is_boo
         save(turn, &record);
     }
     if is_booking_lost && !turn.has(&FINDINGS, &payment) {
-        finding::found(turn, &record, FindingKind::BookingLost);
+        finding::raise(turn, &record, FindingKind::BookingLost);
         lost_booking::hold_rooms(turn, record.reservation);
     }
 }

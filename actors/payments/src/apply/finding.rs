@@ -27,7 +27,7 @@ fn payment_differs(turn: &mut Turn<'_>, request: PaymentDiffers) {
         // A repair is under way, and its timer resends the payment.
         Some(open) if !open.kind.needs_staff() => return,
         Some(_) => {}
-        None => found(turn, &record, FindingKind::ReservationDiffers),
+        None => raise(turn, &record, FindingKind::ReservationDiffers),
     }
     send(turn, &record);
 }
@@ -38,8 +38,8 @@ fn reported(turn: &mut Turn<'_>, request: ReportFinding) {
     let ReportFinding { payment, reservation, hotel, kind, outcome } = request;
     // A lost change can be superseded, for example by a cancellation. Other findings for staff stay until
     // they are resolved.
-    let stays = |found: Finding| {
-        found.outcome.is_none() && found.kind.needs_staff() && found.kind != FindingKind::ChangeLost
+    let stays = |finding: Finding| {
+        finding.outcome.is_none() && finding.kind.needs_staff() && finding.kind != FindingKind::ChangeLost
     };
     if turn.get(&FINDINGS, &payment).is_some_and(stays) {
         return;
@@ -132,7 +132,7 @@ fn mail_affected_guest(turn: &mut Turn<'_>, request: MailAffectedGuest) -> Resul
 }
 
 /// Records a finding for a payment that exists here.
-pub(super) fn found(turn: &mut Turn<'_>, record: &Record, kind: FindingKind) {
+pub(super) fn raise(turn: &mut Turn<'_>, record: &Record, kind: FindingKind) {
     if !kind.needs_staff() {
         schedule(turn, record.id);
     }

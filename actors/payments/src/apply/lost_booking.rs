@@ -42,7 +42,7 @@ fn booked_again(turn: &mut Turn<'_>, request: BookedAgain) {
         }
         save(turn, &record);
         // If the new booking costs less than was paid, the payment returns to staff as unmatched.
-        finding::found(turn, &record, FindingKind::ReservationDiffers);
+        finding::raise(turn, &record, FindingKind::ReservationDiffers);
         finding::send(turn, &record);
     }
     // An earlier request to hold the rooms may have arrived after the new booking took them.

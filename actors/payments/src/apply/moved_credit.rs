@@ -22,24 +22,24 @@ pub(super) fn begin(
     record.record(now, TimelineEvent::Started);
     let is_outdated =
         others.iter().any(|(id, seen)| turn.get(&PAYMENTS, id).is_some_and(|other| other.left() < *seen));
-    let has_credit = |found: &Record| {
-        found.is_booked()
+    let has_credit = |paid: &Record| {
+        paid.is_booked()
             && !is_outdated
-            && !found.is_disputed()
-            && found.left() == left
+            && !paid.is_disputed()
+            && paid.left() == left
             && (1..=left).contains(&amount.amount)
-            && found.refunds.len() < limits::STAFF_REFUNDS_MAX
+            && paid.refunds.len() < limits::STAFF_REFUNDS_MAX
     };
-    let Some(found) = turn.get(&PAYMENTS, &source).filter(has_credit) else {
+    let Some(paid) = turn.get(&PAYMENTS, &source).filter(has_credit) else {
         return fail::fail(turn, record, "credit_changed");
     };
     let id = RefundId(turn.fresh_id(source.slot()));
     let reason = RefundReason::Requested(BookingNumber::from(record.reservation).to_string());
     let row =
         RefundRow { settled_with: record.hotel_method, ..RefundRow::new(id, amount.amount, reason, now) };
-    record.mode = found.mode;
+    record.mode = paid.mode;
     record.moved_from = Some((source, id));
-    let changed = at_hotel::pay_out(turn, found, row, amount);
+    let changed = at_hotel::pay_out(turn, paid, row, amount);
     turn.emit(changed.reservation.0, RefundChanged { by: record.recorded_by.clone(), ..changed });
     succeed::succeed(turn, record, amount);
 }

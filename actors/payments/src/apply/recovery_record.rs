@@ -47,7 +47,7 @@ fn enter(turn: &mut Turn<'_>, EnterRecoveryRecord { record, .. }: EnterRecoveryR
     turn.emit(reservation.0, ReconcileRecoveryRecord { record });
     // A guest who has saved a card and cancelled for free has lost nothing.
     let is_lost =
-        turn.get(&FINDINGS, &record.payment).is_some_and(|found| found.kind == FindingKind::BookingLost);
+        turn.get(&FINDINGS, &record.payment).is_some_and(|finding| finding.kind == FindingKind::BookingLost);
     let is_unpaid = turn.get(&PAYMENTS, &record.payment).is_some_and(|payment| payment.captured == 0);
     if is_lost && is_unpaid && record.kind == (RecoveryRecordKind::Cancelled { fee: 0 }) {
         finding::end(turn, record.payment, FindingOutcome::Cancelled, None);

@@ -60,8 +60,8 @@ fn refund_payment(turn: &mut Turn<'_>, request: RefundPayment) -> Result<Option<
 #[group::handler]
 fn withdraw_refunds(turn: &mut Turn<'_>, request: WithdrawRefunds) {
     let WithdrawRefunds { payment, reservation } = request;
-    let found = turn.get(&PAYMENTS, &payment).filter(|record| record.reservation == reservation);
-    let Some(mut record) = found else { return };
+    let stored = turn.get(&PAYMENTS, &payment).filter(|record| record.reservation == reservation);
+    let Some(mut record) = stored else { return };
     let Some(currency) = record.currency() else { return };
     let mut last = None;
     for refund in record.refunds.iter_mut().filter(|refund| refund.is_unresolved()) {

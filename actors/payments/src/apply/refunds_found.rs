@@ -21,12 +21,13 @@ pub(super) fn refunds_found(
     let now = turn.now();
     // If the capture was lost as well, the next pass restores the intent first.
     let Some(Money { currency, .. }) = record.captured_amount() else { return };
-    let is_new = |found: &FoundRefund| !record.refunds.iter().any(|row| row.id == found.refund);
+    let is_new = |listed: &FoundRefund| !record.refunds.iter().any(|row| row.id == listed.refund);
     // No bank refunds more than it has captured, so larger amounts would only overflow the sums.
-    refunds
-        .retain(|found| is_new(found) && !found.is_void() && (1..=record.captured).contains(&found.amount));
+    refunds.retain(|listed| {
+        is_new(listed) && !listed.is_void() && (1..=record.captured).contains(&listed.amount)
+    });
     let mut total = record.refunds.iter().map(|row| row.amount).fold(0, i64::saturating_add);
-    refunds.retain(|found| total.checked_add(found.amount).inspect(|sum| total = *sum).is_some());
+    refunds.retain(|listed| total.checked_add(listed.amount).inspect(|sum| total = *sum).is_some());
     // A new refund is in progress, and its own effect will find these.
     if instead_of.is_none() && record.refunds.iter().any(RefundRow::is_unconfirmed) {
         return;
@@ -37,17 +38,17 @@ pub(super) fn refunds_found(
     if !fit(&record, &refunds) && record.refunds.iter().any(RefundRow::is_unconfirmed) {
         refunds.clear();
     }
-    for found in &refunds {
-        if instead_of.is_none() && found.reason == RefundReason::AtBank {
-            make_good(&mut record, found);
+    for listed in &refunds {
+        if instead_of.is_none() && listed.reason == RefundReason::AtBank {
+            make_good(&mut record, listed);
         }
-        let has_failed = found.status == RefundStatus::Failed;
+        let has_failed = listed.status == RefundStatus::Failed;
         record.refunds.push(RefundRow {
             status: if has_failed { RefundStatus::Failed } else { RefundStatus::Pending },
             settled_at: has_failed.then_some(now),
-            ..RefundRow::new(found.refund, found.amount, found.reason.clone(), found.created_at)
+            ..RefundRow::new(listed.refund, listed.amount, listed.reason.clone(), listed.created_at)
         });
-        let amount = Money::new(found.amount, currency);
+        let amount = Money::new(listed.amount, currency);
         record.record(now, TimelineEvent::RefundStarted { amount });
         if has_failed {
             record.record(now, TimelineEvent::RefundFailed { amount });
@@ -68,21 +69,21 @@ pub(super) fn refunds_found(
         }
     };
     // The folio gets the refunds with this report, so it must show that staff has not prepared them.
-    let is_at_bank = refunds.iter().any(|found| found.reason == RefundReason::AtBank);
+    let is_at_bank = refunds.iter().any(|listed| listed.reason == RefundReason::AtBank);
     turn.emit(changed.reservation.0, RefundChanged { is_at_bank, ..changed });
-    for found in refunds {
+    for listed in refunds {
         let Some(record) = turn.get(&PAYMENTS, &payment) else { return };
-        refund_reported::refund_reported(turn, record, found.refund, found.status);
+        refund_reported::refund_reported(turn, record, listed.refund, listed.status);
     }
 }
 
 fn made(refunds: &[FoundRefund]) -> impl Iterator<Item = &FoundRefund> {
-    refunds.iter().filter(|found| found.status != RefundStatus::Failed)
+    refunds.iter().filter(|listed| listed.status != RefundStatus::Failed)
 }
 
 /// Whether these refunds and the recorded ones together fit within the captured amount.
 fn fit(record: &Record, refunds: &[FoundRefund]) -> bool {
-    made(refunds).map(|found| found.amount).sum::<i64>() <= record.captured - record.refunds_total()
+    made(refunds).map(|listed| listed.amount).sum::<i64>() <= record.captured - record.refunds_total()
 }
 
 /// Withdraws the requested refund `id` if the found `refunds` cover some of it, and returns the remaining
@@ -100,8 +101,8 @@ fn replace(
     let reason = record.refunds[index].reason.clone();
     // `reservations` asks for a total. Staff ask for a specific amount, in addition to any dashboard refunds.
     let is_by_staff = matches!(reason, RefundReason::Requested(_));
-    let counted = made(refunds).filter(|found| !is_by_staff || found.reason != RefundReason::AtBank);
-    let covered: i64 = counted.map(|found| found.amount).sum();
+    let counted = made(refunds).filter(|listed| !is_by_staff || listed.reason != RefundReason::AtBank);
+    let covered: i64 = counted.map(|listed| listed.amount).sum();
     let Some(first) = made(refunds).next().filter(|_| covered > 0 || !fit(record, refunds)) else {
         refund::request_at_bank(turn, record, id);
         return None;
@@ -114,11 +115,11 @@ fn replace(
 }
 
 /// Treats a dashboard refund as the retry of failed refunds, as far as its amount covers them.
-fn make_good(record: &mut Record, found: &FoundRefund) {
-    let mut left = found.amount;
+fn make_good(record: &mut Record, listed: &FoundRefund) {
+    let mut left = listed.amount;
     for row in &mut record.refunds {
         if row.is_unresolved() && row.amount <= left {
-            row.retried_as = Some(found.refund);
+            row.retried_as = Some(listed.refund);
             left -= row.amount;
         }
     }

@@ -55,7 +55,7 @@ fn leave_to_staff(turn: &mut Turn<'_>, mut record: Record) {
     let Some(amount) = record.captured_amount() else { return };
     record.unmatched = true;
     record.record(turn.now(), TimelineEvent::BookingLost { amount });
-    finding::found(turn, &record, FindingKind::BookingLost);
+    finding::raise(turn, &record, FindingKind::BookingLost);
     save(turn, &record);
     lost_booking::hold_rooms(turn, record.reservation);
 }

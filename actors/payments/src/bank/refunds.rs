@@ -18,12 +18,12 @@ pub(crate) enum ListedRefund {
 
 impl ListedRefund {
     /// The refund, if it belongs to this payment with this intent. Its id has the payment's slot.
-    pub fn of(self, payment: PaymentId, intent: &str) -> Option<FoundRefund> {
+    pub fn for_payment(self, payment: PaymentId, intent: &str) -> Option<FoundRefund> {
         match self {
-            Self::Own(own, found) => (own == payment).then_some(found),
-            Self::AtBank(own, found) => {
-                let refund = RefundId(payment.slot().prefix(found.refund.0));
-                (own == intent).then_some(FoundRefund { refund, ..found })
+            Self::Own(own, listed) => (own == payment).then_some(listed),
+            Self::AtBank(own, listed) => {
+                let refund = RefundId(payment.slot().prefix(listed.refund.0));
+                (own == intent).then_some(FoundRefund { refund, ..listed })
             }
         }
     }
@@ -38,7 +38,7 @@ impl Bank {
     ) -> Result<Vec<FoundRefund>, BankError> {
         let query = vec![("payment_intent", intent.to_owned()), ("limit", "100".to_owned())];
         let list: List<BankRefund> = self.get("/v1/refunds", query).await?;
-        Ok(list.data.iter().filter_map(|refund| refund.listed()?.of(payment, intent)).collect())
+        Ok(list.data.iter().filter_map(|refund| refund.listed()?.for_payment(payment, intent)).collect())
     }
 
     /// Creates a refund. Without an amount, the whole capture is refunded.

@@ -90,7 +90,7 @@ impl Reconciliation<'_> {
     pub(super) async fn compare_refunds(&self, refunds: Vec<(PaymentId, FoundRefund)>) -> Result<(), Why> {
         let refunds = self.of_own_payments(refunds, |refund| refund.0, |_, _| true).await?;
         let own = refunds.into_iter().rev();
-        let own = own.map(|(payment, found)| (Recorded::Refund { payment, refund: found.refund }, found));
+        let own = own.map(|(payment, listed)| (Recorded::Refund { payment, refund: listed.refund }, listed));
         let mut lost: BTreeMap<PaymentId, Vec<FoundRefund>> = BTreeMap::new();
         for (object, refund) in self.not_recorded(own.collect()).await? {
             lost.entry(object.payment()).or_default().push(refund);

@@ -54,17 +54,17 @@ impl Reconciliation<'_> {
         refunds: Vec<ListedRefund>,
     ) -> Result<Vec<(PaymentId, FoundRefund)>, Why> {
         let intent = |refund: &ListedRefund| match refund {
-            ListedRefund::AtBank(intent, found) if !found.is_void() => Some(intent.clone()),
+            ListedRefund::AtBank(intent, listed) if !listed.is_void() => Some(intent.clone()),
             ListedRefund::AtBank(..) | ListedRefund::Own(..) => None,
         };
         let payments = self.payments_of(refunds.iter().filter_map(intent).collect()).await?;
         let paired = refunds.into_iter().filter_map(|refund| {
-            if let ListedRefund::Own(payment, found) = refund {
-                return Some((payment, found));
+            if let ListedRefund::Own(payment, listed) = refund {
+                return Some((payment, listed));
             }
             let intent = intent(&refund)?;
             let payment = *payments.get(&intent)?;
-            Some((payment, refund.of(payment, &intent)?))
+            Some((payment, refund.for_payment(payment, &intent)?))
         });
         Ok(paired.collect())
     }
@@ -73,7 +73,7 @@ impl Reconciliation<'_> {
         if intents.is_empty() {
             return Ok(BTreeMap::new());
         }
-        let found = self.call_every_shard(FindIntentPayments { intents }).await?;
-        Ok(found.into_iter().flatten().map(|one| (one.intent, one.payment)).collect())
+        let replies = self.call_every_shard(FindIntentPayments { intents }).await?;
+        Ok(replies.into_iter().flatten().map(|one| (one.intent, one.payment)).collect())
     }
 }

@@ -137,9 +137,9 @@ impl AccountApi {
 impl AccountApi {
     /// Checks that the hotel exists, because a token for all hotels is valid for any id.
     async fn existing(&self, call: &Call, hotel: HotelId) -> Result<HotelId, ApiError> {
-        let found = self.0.client.call(call, GetHotel { hotel }).await;
+        let answer = self.0.client.call(call, GetHotel { hotel }).await;
         let unknown = |refusal| api_types::refused(&edge::problem_types::NOT_FOUND, &refusal);
-        found.map(|_| hotel).map_err(|failure| edge::api_error(failure, unknown))
+        answer.map(|_| hotel).map_err(|failure| edge::api_error(failure, unknown))
     }
 
     async fn accounts(&self, call: &Call, hotel: HotelId) -> Result<Json<StripeAccounts>, ApiError> {

@@ -19,13 +19,13 @@ impl Api {
         call: &Call,
         reservation: ReservationId,
     ) -> Result<Reservation, ApiError> {
-        let found = self.client.call(call, GetReservation { reservation }).await;
-        found.map_err(|failure| edge::api_error(failure, reservation_problem))
+        let answer = self.client.call(call, GetReservation { reservation }).await;
+        answer.map_err(|failure| edge::api_error(failure, reservation_problem))
     }
 
     async fn hotel(&self, call: &Call, hotel: HotelId) -> Result<Hotel, ApiError> {
-        let found = self.client.call(&call.preliminary(), GetHotel { hotel }).await;
-        found.map_err(|failure| edge::api_error(failure, reservation_problem))
+        let answer = self.client.call(&call.preliminary(), GetHotel { hotel }).await;
+        answer.map_err(|failure| edge::api_error(failure, reservation_problem))
     }
 
     /// The method of a new payment that is not by card.
@@ -64,17 +64,17 @@ impl Api {
         let (mut amount, mut payer) = self.amount_and_payer(call, &new).await?;
         let method = self.entered_method(call, reservation, PaymentMethodCode(new.payment_method)).await?;
         if invoice.is_some() {
-            let found = self.reservation(call, reservation).await?;
-            let named = found.open_invoices().into_iter().find(|(one, _)| Some(one.invoice.id) == invoice);
+            let booking = self.reservation(call, reservation).await?;
+            let named = booking.open_invoices().into_iter().find(|(one, _)| Some(one.invoice.id) == invoice);
             let named =
-                named.filter(|(one, _)| payer.is_none_or(|payer| payer == found.payer_of_invoice(one)));
+                named.filter(|(one, _)| payer.is_none_or(|payer| payer == booking.payer_of_invoice(one)));
             let why = "must be a valid invoice of the reservation and the payer";
             let (one, _) =
                 named.ok_or_else(|| ApiError::unprocessable("/invoice_id", "unknown-invoice", why))?;
-            payer = Some(found.payer_of_invoice(one));
+            payer = Some(booking.payer_of_invoice(one));
             // Use the amount invoiced as due, not the open balance, which would differ if the request were
             // repeated.
-            amount = amount.or(Some(Money::new(one.due, found.currency)));
+            amount = amount.or(Some(Money::new(one.due, booking.currency)));
         }
         Ok(RecordPayment {
             reservation,
@@ -116,8 +116,8 @@ impl Api {
         if !std::ptr::eq(problem.kind(), &contracts::payments::problems::PAYMENT_OPEN) {
             return problem;
         }
-        let found = self.client.call(call, ListReservationPayments { reservation }).await.unwrap_or_default();
-        match found.into_iter().find(|payment| payment.is_open()) {
+        let payments = self.client.call(call, ListReservationPayments { reservation }).await;
+        match payments.unwrap_or_default().into_iter().find(|payment| payment.is_open()) {
             Some(open) => problem.with("payment_id", &open.id.to_string()),
             None => problem,
         }

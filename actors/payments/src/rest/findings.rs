@@ -163,11 +163,11 @@ impl FindingsApi {
             let request = ListFindings { open, after, limit: PAGE_MAX };
             let pages = use_cases::hotels::list_for_staff(&self.0.client, call, request);
             let pages = pages.await.map_err(failed)?;
-            let mut found: Vec<_> = missing.note(pages).into_iter().flatten().collect();
-            found.sort_by_key(|finding| std::cmp::Reverse(position(finding)));
-            let more = found.len() >= PAGE_MAX as usize;
-            found.truncate(PAGE_MAX as usize);
-            Ok::<_, ApiError>((found, more))
+            let mut findings: Vec<_> = missing.note(pages).into_iter().flatten().collect();
+            findings.sort_by_key(|finding| std::cmp::Reverse(position(finding)));
+            let more = findings.len() >= PAGE_MAX as usize;
+            findings.truncate(PAGE_MAX as usize);
+            Ok::<_, ApiError>((findings, more))
         };
         let changed_at = |finding: &payments::Finding| {
             finding.found_at.max(finding.ended_at.max(finding.mailed_at).unwrap_or_default())
@@ -176,11 +176,11 @@ impl FindingsApi {
             updated_since.is_none_or(|since| changed_at(finding) >= since)
                 && (finding.guest_affected || !affected)
         };
-        let (found, next) = edge::read_matching(limit.0.get(), after, position, matches, read).await?;
+        let (findings, next) = edge::read_matching(limit.0.get(), after, position, matches, read).await?;
         let next_cursor = next.map(|next| cursors.encode(&filters, &next));
         let mut items = Vec::new();
         let deadline = Instant::now() + FETCH_MAX;
-        for some in found.chunks(FETCHES_MAX) {
+        for some in findings.chunks(FETCHES_MAX) {
             let reads: Vec<_> =
                 some.iter().map(|finding| self.read(call, finding.payment, deadline)).collect();
             items.extend(futures::future::try_join_all(reads).await?);

@@ -40,7 +40,7 @@ enum Class {
 impl Finder<'_> {
     /// Cities and towns. The gazetteer's cities keep their order.
     pub fn cities(&self, text: &str, limit: usize) -> Vec<CityMatch> {
-        let own = self.own(&normalize(text)).into_iter().filter(|found| !found.city.kind.is_region());
+        let own = self.own(&normalize(text)).into_iter().filter(|place| !place.city.kind.is_region());
         let mut all = self.known(text, limit);
         for town in own.take(limit) {
             let at = all.iter().position(|other| class(other) > class(&town));
@@ -53,7 +53,7 @@ impl Finder<'_> {
     pub fn places(&self, text: &str, limit: usize) -> Vec<CityMatch> {
         // The cities of a region only stand for it: they come after it.
         let (of_regions, mut all): (Vec<_>, Vec<_>) =
-            self.known(text, limit).into_iter().partition(|found| found.kind == CityMatchKind::Area);
+            self.known(text, limit).into_iter().partition(|place| place.kind == CityMatchKind::Area);
         all.extend(self.own(&normalize(text)));
         all.extend(of_regions);
         all.sort_by_key(class);
@@ -63,11 +63,11 @@ impl Finder<'_> {
     /// Places and hotels.
     pub fn destinations(&self, text: &str, limit: usize) -> Vec<Destination> {
         let places =
-            self.places(text, limit).into_iter().map(|found| (class(&found), Destination::Place(found)));
+            self.places(text, limit).into_iter().map(|place| (class(&place), Destination::Place(place)));
         let hotels = self.index.places.hotel_names.find(&normalize(text), limit).into_iter();
         let hotels = hotels.filter_map(|(number, how)| {
             let hotel = self.index.numbered(number);
-            let found = HotelMatch {
+            let hotel = HotelMatch {
                 id: hotel.id,
                 name: hotel.description.name.clone(),
                 city: self.index.describe_key(self.cities, hotel.city)?,
@@ -75,18 +75,18 @@ impl Finder<'_> {
                     .then_some((hotel.description.latitude, hotel.description.longitude)),
                 is_exact: how == NameMatch::Exact,
             };
-            Some((if found.is_exact { Class::NamedHotel } else { Class::Hotel }, Destination::Hotel(found)))
+            Some((if hotel.is_exact { Class::NamedHotel } else { Class::Hotel }, Destination::Hotel(hotel)))
         });
         let mut all: Vec<_> = places.chain(hotels).collect();
         all.sort_by_key(|(class, _)| *class);
         // Resemblance to a city is chance if the text is in the name of a hotel.
-        let has_hotel = all.iter().any(|(_, found)| matches!(found, Destination::Hotel(_)));
-        all.retain(|(class, found)| {
+        let has_hotel = all.iter().any(|(_, item)| matches!(item, Destination::Hotel(_)));
+        all.retain(|(class, item)| {
             !has_hotel
                 || *class != Class::Misspelled
-                || matches!(found, Destination::Place(found) if found.city.hotels > 0)
+                || matches!(item, Destination::Place(place) if place.city.hotels > 0)
         });
-        all.into_iter().take(limit).map(|(_, found)| found).collect()
+        all.into_iter().take(limit).map(|(_, item)| item).collect()
     }
 
     /// The towns and regions of which a normalized text is the whole name, optionally followed by where they are. Those with
@@ -94,19 +94,19 @@ impl Finder<'_> {
     pub fn exact(&self, text: &str) -> Vec<CityMatch> {
         let spaces = text.rmatch_indices(' ').take(QUALIFIER_WORDS_MAX);
         let splits = std::iter::once((text, "")).chain(spaces.map(|(at, _)| (&text[..at], &text[at + 1..])));
-        let mut found = Vec::new();
+        let mut places = Vec::new();
         for (name, rest) in splits {
             for named in self.index.places.names.exact(name) {
-                found.extend(
+                places.extend(
                     self.places_of(named, rest).into_iter().map(|city| matched(city, CityMatchKind::Name)),
                 );
             }
             let regions = self.cities.regions_named(name).into_iter();
             let regions = regions.filter(|(region, _)| self.is_in_country(rest, region.country()));
-            found.extend(regions.filter_map(|region| self.region(region, CityMatchKind::Name)));
+            places.extend(regions.filter_map(|region| self.region(region, CityMatchKind::Name)));
         }
-        found.sort_by_key(|found| Reverse(found.city.hotels));
-        found
+        places.sort_by_key(|place| Reverse(place.city.hotels));
+        places
     }
 
     pub fn lookup<T>(&self, text: &str, run: impl FnOnce(&Lookup<'_>) -> T) -> T {
@@ -116,8 +116,8 @@ impl Finder<'_> {
 
     /// The gazetteer's cities.
     fn known(&self, text: &str, limit: usize) -> Vec<CityMatch> {
-        let matched = |found: Found| {
-            let kind = match found.kind {
+        let matched = |known: Found| {
+            let kind = match known.kind {
                 MatchKind::Name | MatchKind::OtherName => CityMatchKind::Name,
                 MatchKind::Prefix | MatchKind::OtherPrefix => CityMatchKind::Prefix,
                 MatchKind::Word => CityMatchKind::Word,
@@ -125,7 +125,7 @@ impl Finder<'_> {
                 MatchKind::Area => CityMatchKind::Area,
                 MatchKind::Spelling => CityMatchKind::Spelling,
             };
-            CityMatch { city: self.index.describe(self.cities, &found.city), name: found.name.into(), kind }
+            CityMatch { city: self.index.describe(self.cities, &known.city), name: known.name.into(), kind }
         };
         self.lookup(text, |lookup| self.cities.find(lookup, limit)).into_iter().map(matched).collect()
     }
@@ -143,7 +143,7 @@ impl Finder<'_> {
             let regions = self.cities.regions_beginning(text, REGIONS_MAX).into_iter();
             partial.extend(regions.filter_map(|region| self.region(region, CityMatchKind::Prefix)));
         }
-        partial.sort_by_key(|found| (found.kind != CityMatchKind::Prefix, Reverse(found.city.hotels)));
+        partial.sort_by_key(|place| (place.kind != CityMatchKind::Prefix, Reverse(place.city.hotels)));
         self.exact(text).into_iter().chain(partial).collect()
     }
 
@@ -195,11 +195,11 @@ fn matched(city: City, kind: CityMatchKind) -> CityMatch {
     CityMatch { name: city.name.clone(), city, kind }
 }
 
-fn class(found: &CityMatch) -> Class {
-    let has_hotels = found.city.hotels > 0;
-    match found.kind {
+fn class(place: &CityMatch) -> Class {
+    let has_hotels = place.city.hotels > 0;
+    match place.kind {
         CityMatchKind::Spelling => Class::Misspelled,
-        CityMatchKind::Name if has_hotels && found.city.kind.is_region() => Class::NamedRegion,
+        CityMatchKind::Name if has_hotels && place.city.kind.is_region() => Class::NamedRegion,
         CityMatchKind::Name if has_hotels => Class::NamedCity,
         CityMatchKind::Name => Class::Likely,
         CityMatchKind::Prefix | CityMatchKind::Word | CityMatchKind::Code | CityMatchKind::Area => {
@@ -214,5 +214,5 @@ fn class(found: &CityMatch) -> Class {
 
 fn distinct(all: Vec<CityMatch>) -> impl Iterator<Item = CityMatch> {
     let mut seen = BTreeSet::new();
-    all.into_iter().filter(move |found| seen.insert((found.city.kind.is_region(), found.city.id)))
+    all.into_iter().filter(move |place| seen.insert((place.city.kind.is_region(), place.city.id)))
 }
