@@ -26,41 +26,17 @@ mod secret;
 mod session;
 mod token;
 
-pub use attempt::{
-    AttemptCounted, AttemptCounter, AttemptRow, AttemptRule, AttemptSucceeded, CountAttempt, count_attempt,
-    take_back_attempt,
-};
-pub use client::{
-    ClientAuthentication, ClientKind, ClientPage, ClientProfile, CreateClient, GetClient, GrantType,
-    ListClients, ListOperators, OperatorClient, RevokeClient, RotateClientSecret, UpdateClient,
-};
-pub use device::{
-    AuthorizationPending, DecideDeviceAuthorization, DevicePollReply, GetDeviceAuthorization, PendingDevice,
-    PollDeviceAuthorization, StartDeviceAuthorization, StartedDeviceAuthorization,
-};
-pub use hotel_client::{
-    CLIENT_NAME_CHARS_MAX, CreateHotelClient, HOTEL_CLIENTS_MAX, ListHotelClients, NewHotelClient,
-    RevokeClientsOf, RevokeHotelClient, TakeOverHotelClient, is_for_hotel_clients,
-};
-pub use invalid::{InvalidField, InvalidGrant, InvalidRedirect};
-pub use key::{
-    InstallKey, KeyGenerated, ListIdTokenKeys, ListKeys, PublishedKey, RotateKeys, SealedKey, WithdrawKey,
-};
-pub use own_sessions::{
-    AuthorizedApp, BROWSER_CHARS_MAX, BrowserSession, EndOwnSessions, GetBrowserSession, ListOwnSessions,
-    OwnSession, OwnSessions, StartBrowserSession,
-};
-pub use sealed::{GetSealed, PutSealed, SealedValue};
-pub use secret::{BearerToken, access_token_id, client_secret_hash, code_hash, device_hash, refresh_hash};
-pub use session::{
-    EndAllSessions, EndSession, ExchangeCode, IssueAuthorizationCode, RefreshSession, SessionGrant,
-    StartSession, TokenExchangeReply, TokenReused, UserChanged,
-};
-pub use token::{
-    GetRevocations, IdToken, IntrospectAccessToken, IntrospectRefreshToken, Introspection, IssueClientToken,
-    IssueIdToken, IssueServiceToken, IssueSessionToken, IssuedToken, RevocationList, RevokeAccessToken,
-    RevokeRefreshToken,
-};
+pub use attempt::*;
+pub use client::*;
+pub use device::*;
+pub use hotel_client::*;
+pub use invalid::*;
+pub use key::*;
+pub use own_sessions::*;
+pub use sealed::*;
+pub use secret::*;
+pub use session::*;
+pub use token::*;
 
 /// The client id in tokens of users who signed in at the Booking UI.
 pub const UI_CLIENT: &str = "ui";

@@ -17,25 +17,12 @@ use protocol::{Access, ReadConsistency, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 pub use crate::reservations::{Door, StayOutline, StayProgress};
-pub use delivery::{
-    Attempt, AttemptError, Delivered, DeliveredEvent, Delivery, DeliveryPage, DeliveryStatus, ListDeliveries,
-    Progress, Redeliver, SendTest,
-};
-pub use endpoint::{
-    CreateEndpoint, DeleteEndpoint, DisabledBy, EndAccess, Endpoint, EndpointChange, EndpointStatus,
-    GetEndpoint, ListEndpoints, RotateSecret, UpdateEndpoint,
-};
-pub use event::{
-    AvailabilityChange, Change, Event, EventObject, PaymentChange, RatesChange, RatesNight, RefundChange,
-    ReservationChange,
-};
-pub use event_type::EventType;
-pub use records::CompanyPaymentChange;
-pub use records::{BlockChange, FolioChange, InvoiceChange, LineKind, PostedLine, RoomChange};
-pub use security::{
-    ListSecurityEntries, LoggedCharge, LoggedRole, RecordSecurityEntry, SecurityEntry, SecurityFilter,
-    SecurityKind, SecurityPage,
-};
+pub use delivery::*;
+pub use endpoint::*;
+pub use event::*;
+pub use event_type::*;
+pub use records::*;
+pub use security::*;
 pub use viewer::{Viewer, audiences, lists};
 
 /// Callers who may read events, as far as these are theirs: see [`Viewer`].

@@ -9,28 +9,13 @@ mod second_factor;
 mod security_log;
 mod staff;
 
-pub use check::{InvalidField, check_email, check_name, check_password};
-pub use entered::{
-    AccountEmail, CurrentPassword, LanguageTag, NewPassword, PasswordResetCreate, PersonName, check_hotel_ids,
-};
-pub use passkey::{
-    AddPasskey, GetPasskey, ListPasskeys, NewPasskey, PASSKEYS_MAX, Passkey, RemovePasskey, UsePasskey,
-};
-pub use privacy::{
-    ApplyRetention, DataSubject, Erase, Erasure, FindDataSubject, ListErasures, ListUnverified, Person,
-    PrivacyRequest, RecordExport,
-};
-pub use second_factor::{
-    DisableSecondFactor, EnableSecondFactor, GetSecondFactor, RECOVERY_CODES, ResetSecondFactor,
-    SecondFactor, SecondFactorProof, UseSecondFactor,
-};
-pub use security_log::{FailedSignIn, FindUser, GetAccount, RecordFailedSignIn};
-pub use staff::{
-    AcceptInvitations, GetInvitation, GetStaffNames, INVITATION_DAYS, INVITATIONS_MAX, Invitation,
-    InvitationLink, InviteStaff, JoinStaff, KEPT_NAMES_MAX, ListStaff, ManagerAlert, NAMES_MAX, NewColleague,
-    NewInvitation, NotifyManagers, OpenInvitation, RemoveStaff, RevokeInvitation, SetStaffName, SetStaffRole,
-    Staff, StaffMember, WithdrawInvitations,
-};
+pub use check::*;
+pub use entered::*;
+pub use passkey::*;
+pub use privacy::*;
+pub use second_factor::*;
+pub use security_log::*;
+pub use staff::*;
 
 use std::collections::BTreeMap;
 
@@ -309,11 +294,7 @@ pub struct HashPassword {
 
 /// Lists accounts by email address.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Vec<Account>,
-    route = Route::SINGLE,
-    access = Access::scopes(&[scope::CLUSTER_READ, scope::CLUSTER_MANAGE]),
-)]
+#[request(reply = Vec<Account>, route = Route::SINGLE, access = crate::any_of!(CLUSTER_READ))]
 pub struct ListAccounts {
     /// Only addresses that sort after this one.
     pub after: Option<String>,
@@ -498,21 +479,7 @@ impl VariantOf<Answer> for Option<Grants> {
         match message {
             Answer::WrongPassword(WrongPassword) => Some(None),
             Answer::Grants(grants) => Some(Some(grants)),
-            Answer::Account(_)
-            | Answer::PasswordHash(_)
-            | Answer::Accounts(_)
-            | Answer::User(_)
-            | Answer::UserInfo(_)
-            | Answer::SecondFactor(_)
-            | Answer::Passkey(_)
-            | Answer::Passkeys(_)
-            | Answer::Staff(_)
-            | Answer::StaffNames(_)
-            | Answer::DataSubject(_)
-            | Answer::Erasures(_)
-            | Answer::Yes(_)
-            | Answer::Invitation(_)
-            | Answer::Unverified(_) => None,
+            _ => None,
         }
     }
 }

@@ -6,6 +6,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::scope;
 
+const OPERATORS: Access = Access::scopes(&[scope::CLUSTER_MANAGE]);
+const READERS: Access = Access::scopes(&[scope::CLUSTER_MANAGE, scope::CLUSTER_READ]);
+
 /// The client type (RFC 6749 §2.1).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Input)]
 #[input(name = "OAuthClientKind")]
@@ -79,11 +82,7 @@ impl ClientAuthentication {
 
 /// Creates a client.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = ClientProfile,
-    route = Route::SINGLE,
-    access = Access::scopes(&[scope::CLUSTER_MANAGE]).sensitive().or_services(&["auth", "node"]),
-)]
+#[request(reply = ClientProfile, route = Route::SINGLE, access = OPERATORS.sensitive().or_services(&["auth", "node"]))]
 pub struct CreateClient {
     /// A fixed id for clients that are created during bootstrap, otherwise `None`. A repeated creation with the same id
     /// and content returns the existing client.
@@ -106,7 +105,7 @@ pub struct CreateClient {
 /// Changes the registration of a client. Absent properties stay as they are. Sessions of the client lose scopes that it no
 /// longer has. If it loses scopes or hotels, its access tokens are revoked.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = ClientProfile, route = Route::SINGLE, access = Access::scopes(&[scope::CLUSTER_MANAGE]).sensitive())]
+#[request(reply = ClientProfile, route = Route::SINGLE, access = OPERATORS.sensitive())]
 pub struct UpdateClient {
     pub client_id: String,
     pub name: Option<String>,
@@ -123,11 +122,7 @@ pub struct UpdateClient {
 
 /// Replaces the secret of a confidential client.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = ClientProfile,
-    route = Route::SINGLE,
-    access = Access::scopes(&[scope::CLUSTER_MANAGE]).sensitive().or_services(&["node"]),
-)]
+#[request(reply = ClientProfile, route = Route::SINGLE, access = OPERATORS.sensitive().or_services(&["node"]))]
 pub struct RotateClientSecret {
     pub client_id: String,
     /// [`client_secret_hash`](super::client_secret_hash) of the new secret.
@@ -141,7 +136,7 @@ pub struct RotateClientSecret {
 
 /// Revokes a client and its tokens. Refused for the client of the caller, and for the last one that can operate the cluster.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(reply = ClientProfile, route = Route::SINGLE, access = Access::scopes(&[scope::CLUSTER_MANAGE]))]
+#[request(reply = ClientProfile, route = Route::SINGLE, access = OPERATORS)]
 pub struct RevokeClient {
     pub client_id: String,
     /// Refused if the client has another version.
@@ -151,22 +146,14 @@ pub struct RevokeClient {
 
 /// Reads one client.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(
-    reply = ClientProfile,
-    route = Route::SINGLE,
-    access = Access::scopes(&[scope::CLUSTER_MANAGE, scope::CLUSTER_READ]).or_services(&["auth", "ui"]),
-)]
+#[request(reply = ClientProfile, route = Route::SINGLE, access = READERS.or_services(&["auth", "ui"]))]
 pub struct GetClient {
     pub client_id: String,
 }
 
 /// Lists clients by id.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
-#[request(
-    reply = ClientPage,
-    route = Route::SINGLE,
-    access = Access::scopes(&[scope::CLUSTER_MANAGE, scope::CLUSTER_READ]),
-)]
+#[request(reply = ClientPage, route = Route::SINGLE, access = READERS)]
 pub struct ListClients {
     /// Only ids that sort after this one.
     pub after: Option<String>,

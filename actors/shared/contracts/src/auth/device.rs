@@ -76,12 +76,7 @@ impl VariantOf<Reply> for DevicePollReply {
         match message {
             Reply::Granted(grant) => Some(Self::Granted(grant)),
             Reply::Pending(pending) => Some(Self::Pending(pending)),
-            Reply::Done(())
-            | Reply::Client(_)
-            | Reply::Reused(_)
-            | Reply::DeviceStarted(_)
-            | Reply::Counted(_)
-            | Reply::Stored(_) => None,
+            _ => None,
         }
     }
 }

@@ -188,6 +188,13 @@ pub struct RemoteRoom {
     pub prices: Vec<RemotePrice>,
 }
 
+impl RemoteRoom {
+    /// Whether it has this price, and the channel manager does not derive it.
+    pub fn can_map(&self, price: &str) -> bool {
+        self.prices.iter().any(|own| own.id == price && !own.is_linked)
+    }
+}
+
 /// One of a room's prices for each night, with the rules that the hotel has given it at the channel manager.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RemotePrice {

@@ -34,6 +34,12 @@ pub struct Endpoint {
     pub previous_key_generation: u32,
 }
 
+impl Endpoint {
+    pub fn is_enabled(&self) -> bool {
+        self.status == EndpointStatus::Enabled
+    }
+}
+
 /// Whether an endpoint gets events.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum EndpointStatus {

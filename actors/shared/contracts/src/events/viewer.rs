@@ -63,7 +63,7 @@ enum Topic {
 
 impl Topic {
     /// `None` for the events that need no scope.
-    const fn of(kind: EventType) -> Option<Self> {
+    const fn from_type(kind: EventType) -> Option<Self> {
         use EventType::*;
         Some(match kind {
             ReservationCreated
@@ -143,7 +143,8 @@ impl Filter {
         };
         let sees_hotel =
             || READING.iter().any(as_staff) || is_visible(Topic::Reservations) || is_visible(Topic::Payments);
-        let hidden = self.types.iter().filter_map(|kind| Topic::of(*kind)).find(|topic| !is_visible(*topic));
+        let hidden =
+            self.types.iter().filter_map(|kind| Topic::from_type(*kind)).find(|topic| !is_visible(*topic));
         let scopes: &[&str] = match hidden {
             Some(topic) => topic.scopes(),
             None if self.hotel.is_some() && !sees_hotel() => &READING,
@@ -235,25 +236,25 @@ impl Viewer {
 
     /// The hashes by which the viewer is found for an event: those of an event that it may see contain one of them.
     pub fn audiences(&self) -> Vec<u64> {
-        let mut found = vec![subject(&self.subject)];
-        found.extend(self.hotels.keys().map(|hotel| hotel_audience(*hotel)));
+        let mut hashes = vec![subject(&self.subject)];
+        hashes.extend(self.hotels.keys().map(|hotel| hotel_audience(*hotel)));
         if self.all_hotels.0 != 0 {
-            found.push(ALL_HOTELS);
+            hashes.push(ALL_HOTELS);
         }
-        found
+        hashes
     }
 
     /// The [`lists`] that have all events which the viewer gets with this filter. `None` if that is much of the feed anyway.
     pub fn lists(&self, filter: &Filter) -> Option<Vec<u64>> {
-        let mut found = match filter.hotel {
+        let mut hashes = match filter.hotel {
             Some(hotel) if self.at(hotel) != 0 => vec![hotel_audience(hotel)],
             Some(_) => vec![subject(&self.subject)],
             None if self.all_hotels.0 == 0 => self.audiences(),
             None if filter.types.is_empty() => return None,
             None => filter.types.iter().map(|kind| of_type(*kind)).collect::<Option<Vec<_>>>()?,
         };
-        found.extend(of_type(EventType::FeedGap));
-        Some(found)
+        hashes.extend(of_type(EventType::FeedGap));
+        Some(hashes)
     }
 }
 
@@ -262,23 +263,23 @@ const ALL_HOTELS: u64 = 0;
 
 /// The hashes that identify the permitted viewers of this object's events. A gap is for all viewers, and has none.
 pub fn audiences(object: &EventObject) -> Vec<u64> {
-    let mut found = owners(object, |_| true);
+    let mut hashes = owners(object, |_| true);
     if let Some(hotel) = object.hotel() {
-        found.extend([hotel_audience(hotel), ALL_HOTELS]);
+        hashes.extend([hotel_audience(hotel), ALL_HOTELS]);
     }
-    found
+    hashes
 }
 
 /// The hashes under which the feed lists an event: its owners, its hotel and its type.
 pub fn lists(change: &Change) -> Vec<u64> {
     // A browser's session and a hotel own reservations too, but have no token for the feed.
-    let mut found = owners(&change.object, |owner| !owner.starts_with("gst_") && !owner.starts_with("htl_"));
-    found.extend(change.object.hotel().map(hotel_audience));
-    found.extend(of_type(change.kind));
+    let mut hashes = owners(&change.object, |owner| !owner.starts_with("gst_") && !owner.starts_with("htl_"));
+    hashes.extend(change.object.hotel().map(hotel_audience));
+    hashes.extend(of_type(change.kind));
     // A payment can name the same owner twice.
-    found.sort_unstable();
-    found.dedup();
-    found
+    hashes.sort_unstable();
+    hashes.dedup();
+    hashes
 }
 
 /// `None` for the types that every hold publishes. They are so frequent that the feed itself is their list.

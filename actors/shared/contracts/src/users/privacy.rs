@@ -60,7 +60,7 @@ pub enum Person {
 }
 
 /// The person whose data is exported or erased.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct DataSubject {
     /// `None` for a guest record, and for a user who has not shown that the address is theirs.
     pub address: Option<AddressHash>,

@@ -5,7 +5,6 @@ use protocol::{Access, Request, Route};
 use serde::{Deserialize, Serialize};
 
 use super::Account;
-use crate::scope;
 
 /// Finds the account of an address. It is a query, so that a typed address never enters the log of a group.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, derive_more::Debug)]
@@ -18,11 +17,7 @@ pub struct FindUser {
 
 /// Reads an open account by its id.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(
-    reply = Account,
-    route = Route::SINGLE,
-    access = Access::scopes(&[scope::CLUSTER_READ, scope::CLUSTER_MANAGE]),
-)]
+#[request(reply = Account, route = Route::SINGLE, access = crate::any_of!(CLUSTER_READ))]
 pub struct GetAccount {
     pub user: UserId,
 }
