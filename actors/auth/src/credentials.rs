@@ -21,8 +21,11 @@ const TIMEOUT: Duration = Duration::from_secs(5);
 /// The most cached tokens. Beyond this limit, tokens on behalf of guests are dropped first.
 const CACHED_MAX: usize = 10_000;
 
-/// Tokens and their expiry by service and `on_behalf_of`.
-type TokenCache = BTreeMap<(String, Option<String>), (Arc<str>, Timestamp)>;
+/// A service, and `on_behalf_of`.
+type Holder = (String, Option<String>);
+
+/// Tokens and their expiry.
+type TokenCache = BTreeMap<Holder, (Arc<str>, Timestamp)>;
 
 /// Requests service tokens from `auth` with the node's credential and caches them. Cheap to clone.
 #[derive(Clone, derive_more::Debug)]
@@ -54,7 +57,7 @@ impl ServiceTokens {
         let request = IssueServiceToken {
             service: name.0.clone(),
             on_behalf_of: name.1.clone(),
-            token_id: access_token_id(u128::from_be_bytes(half(token::random_bytes()))),
+            token_id: fresh_token_id(),
         };
         match self.client.call(&call, request).await {
             Ok(issued) => {
@@ -75,13 +78,7 @@ impl ServiceTokens {
         }
     }
 
-    fn insert(
-        &self,
-        name: (String, Option<String>),
-        token: &Arc<str>,
-        expires_at: Timestamp,
-        now: Timestamp,
-    ) {
+    fn insert(&self, name: Holder, token: &Arc<str>, expires_at: Timestamp, now: Timestamp) {
         let mut cache = self.cache();
         if cache.len() >= CACHED_MAX {
             cache.retain(|_, (_, expires_at)| *expires_at > now);
@@ -97,11 +94,9 @@ impl ServiceTokens {
     }
 }
 
-/// The first half of the bytes.
-pub(crate) fn half(bytes: [u8; 32]) -> [u8; 16] {
-    let mut half = [0; 16];
-    half.copy_from_slice(&bytes[..16]);
-    half
+/// A random access token id.
+pub(crate) fn fresh_token_id() -> String {
+    access_token_id(u128::from_be_bytes(token::random_bytes().as_chunks().0[0]))
 }
 
 impl Credentials for ServiceTokens {

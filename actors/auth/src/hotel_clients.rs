@@ -5,6 +5,7 @@ use contracts::auth::{
     ListHotelClients, NewHotelClient, Refusal, RevokeClient, RevokeClientsOf, RevokeHotelClient,
     TakeOverHotelClient, is_for_hotel_clients,
 };
+use contracts::events::SecurityKind;
 use contracts::{role_at, scope, staff_may};
 use domain::HotelId;
 use group::View;
@@ -58,8 +59,7 @@ fn take_over(turn: &mut Turn<'_>, request: &TakeOverHotelClient) -> Result<Clien
         ..client.ok_or(Refusal::NoSuchClient)?
     };
     turn.put(&CLIENTS, id, &client);
-    let entry = apply::client_entry(turn, contracts::events::SecurityKind::ClientTakenOver, id, Some(*hotel));
-    turn.audit(entry.key(), entry);
+    apply::audit(turn, SecurityKind::ClientTakenOver, Some(id), Some(*hotel));
     Ok(client.profile(id, turn.now()))
 }
 
@@ -80,8 +80,9 @@ fn revoke_of(turn: &mut Turn<'_>, request: &RevokeClientsOf) -> Result<(), Refus
 fn list(
     view: &View<'_>,
     caller: &Principal,
-    ListHotelClients { hotel, .. }: ListHotelClients,
+    request: ListHotelClients,
 ) -> Result<Vec<ClientProfile>, Refusal> {
+    let hotel = request.hotel;
     require(caller, hotel, scope::STAFF_READ)?;
     let read =
         |((_, id), ()): ((HotelId, String), ())| Some(view.get(&CLIENTS, &id)?.profile(&id, view.now()));

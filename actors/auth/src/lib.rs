@@ -53,7 +53,7 @@ mod apply;
 mod bootstrap;
 mod credentials;
 mod effects;
-pub mod hotel_clients;
+mod hotel_clients;
 mod invariants;
 mod limits;
 mod query;

@@ -1,5 +1,8 @@
 //! Scopes of services and users, and how requested scopes are limited.
 
+use std::collections::BTreeSet;
+
+use contracts::auth::Refusal;
 use contracts::scope;
 
 /// Scopes of each service's tokens. A service that is not listed has no tokens.
@@ -30,17 +33,24 @@ pub(crate) fn of_service(service: &str) -> Option<Vec<String>> {
 }
 
 /// Sorted and without duplicates.
-pub(crate) fn sorted(scopes: impl IntoIterator<Item = String>) -> Vec<String> {
-    let mut scopes: Vec<String> = scopes.into_iter().collect();
-    scopes.sort_unstable();
-    scopes.dedup();
-    scopes
+pub(crate) fn sorted<T: Ord>(values: impl IntoIterator<Item = T>) -> Vec<T> {
+    BTreeSet::from_iter(values).into_iter().collect()
+}
+
+/// The scopes in a text that separates them by spaces.
+pub(crate) fn parse(text: &str) -> Vec<String> {
+    text.split_ascii_whitespace().map(str::to_owned).collect()
 }
 
 /// The requested scopes that all of `limits` grant. An empty request means all scopes (RFC 6749 §3.3).
 pub(crate) fn granted(requested: &[String], limits: &[&[String]]) -> Vec<String> {
     let requested = if requested.is_empty() { limits.concat() } else { requested.to_vec() };
     sorted(requested.into_iter().filter(|wanted| limits.iter().all(|limit| scope::grants(limit, wanted))))
+}
+
+/// [`granted`], unless that is none.
+pub(crate) fn require_some(requested: &[String], limits: &[&[String]]) -> Result<Vec<String>, Refusal> {
+    Some(granted(requested, limits)).filter(|scopes| !scopes.is_empty()).ok_or(Refusal::InvalidScope)
 }
 
 #[cfg(test)]

@@ -90,15 +90,7 @@ impl Service for Auth {
     }
 
     fn fire(&self, turn: &mut Turn<'_>, timer: Timer) {
-        match timer {
-            Timer::ForgetCode(hash) => apply::timers::forget_code(turn, &hash),
-            Timer::ExpireSession(id) => apply::timers::expire_session(turn, id),
-            Timer::ForgetRevoked(kind, id) => apply::timers::forget_revoked(turn, kind, id),
-            Timer::ForgetDevice(hash) => apply::timers::forget_device(turn, &hash),
-            Timer::RotateKey(id) => apply::key::due(turn, &id),
-            Timer::DropKey(id) => apply::key::remove_retired(turn, &id),
-            Timer::ForgetAttempt(key) => apply::attempt::forget(turn, key),
-        }
+        apply::timers::fire(turn, timer);
     }
 
     fn timer_secs_max(&self, turn: &Turn<'_>, timer: &Timer) -> Option<i64> {

@@ -151,6 +151,13 @@ impl Client {
         if valid { Ok(client) } else { Err(Refusal::InvalidClient) }
     }
 
+    /// Refuses another [version](ClientProfile::version) than the expected one.
+    pub fn check_version(&self, id: &str, expected: Option<u64>, now: Timestamp) -> Result<(), Refusal> {
+        expected
+            .is_none_or(|version| version == self.profile(id, now).version())
+            .ok_or(Refusal::ClientChanged)
+    }
+
     /// Refuses a grant type for which the client is not registered.
     pub fn check_grant_type(&self, grant: GrantType) -> Result<(), Refusal> {
         if self.grant_types.contains(&grant) { Ok(()) } else { Err(Refusal::UnauthorizedClient) }
@@ -286,6 +293,13 @@ pub(crate) struct DeviceAuthorization {
     pub interval_secs: u32,
     pub polled_at: Option<Timestamp>,
     pub decision: Decision,
+}
+
+impl DeviceAuthorization {
+    /// Whether a user can still decide.
+    pub fn is_pending(&self, now: Timestamp) -> bool {
+        self.expires_at > now && self.decision == Decision::Pending
+    }
 }
 
 /// A user's decision about a device authorization.

@@ -18,10 +18,9 @@ fn count(turn: &mut Turn<'_>, request: &CountAttempt) -> Result<AttemptCounted, 
 }
 
 #[group::handler]
-fn succeeded(turn: &mut Turn<'_>, request: &AttemptSucceeded) -> Result<(), Refusal> {
+fn succeeded(turn: &mut Turn<'_>, request: &AttemptSucceeded) {
     let rows = take_back_attempt(request, turn.now(), |key| turn.get(&ATTEMPTS, &key));
     store(turn, rows);
-    Ok(())
 }
 
 /// The removal timer of a counter.

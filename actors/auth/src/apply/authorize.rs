@@ -20,10 +20,7 @@ fn issue_code(turn: &mut Turn<'_>, request: IssueAuthorizationCode) -> Result<()
     if !implied && !uri::is_registered(&redirect_uri, &client.redirect_uris) {
         return Err(Refusal::InvalidRedirect);
     }
-    let scopes = scopes::granted(&scopes, &[&client.scopes, &grants.scopes]);
-    if scopes.is_empty() {
-        return Err(Refusal::InvalidScope);
-    }
+    let scopes = scopes::require_some(&scopes, &[&client.scopes, &grants.scopes])?;
     check_epoch(turn, &grants)?;
     if turn.has(&CODES, &code_hash) {
         return Err(Refusal::InvalidGrant(InvalidGrant::CodeNotNew));

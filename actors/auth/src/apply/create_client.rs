@@ -6,7 +6,7 @@ use contracts::{ALL_HOTELS, scope};
 use domain::HotelId;
 use domain::text::is_blank;
 
-use super::client_entry;
+use super::audit;
 use crate::limits::{HOTELS_MAX, NAME_CHARS_MAX, REDIRECTS_MAX};
 use crate::state::{CLIENTS, Client};
 use crate::{Turn, scopes, uri};
@@ -24,7 +24,7 @@ pub(crate) fn create_client(
         secret_hash: new.secret_hash,
         redirect_uris: new.redirect_uris,
         scopes: scopes::sorted(new.scopes),
-        grant_types: new.grant_types,
+        grant_types: scopes::sorted(new.grant_types),
         hotels: scopes::sorted(new.hotels),
         created_at: turn.now(),
         revoked_at: None,
@@ -32,24 +32,17 @@ pub(crate) fn create_client(
         epoch: 0,
         created_by: turn.caller().effective_subject().parse().ok(),
     };
-    client.grant_types.sort_unstable();
-    client.grant_types.dedup();
-    if let Some(id) = &new.id {
-        // The bootstrap of a cluster can be interrupted and repeated.
-        if let Some(found) = turn.get(&CLIENTS, id) {
-            client.created_at = found.created_at;
-            return if found == client {
-                Ok(found.profile(id, turn.now()))
-            } else {
-                Err(Refusal::ClientExists)
-            };
-        }
+    // The bootstrap of a cluster can be interrupted and repeated.
+    if let Some(id) = &new.id
+        && let Some(stored) = turn.get(&CLIENTS, id)
+    {
+        client.created_at = stored.created_at;
+        return (stored == client).then(|| stored.profile(id, turn.now())).ok_or(Refusal::ClientExists);
     }
     let random = turn.fresh_random();
     let id = new.id.unwrap_or_else(|| format!("cli_{random:032x}"));
     turn.put(&CLIENTS, &id, &client);
-    let entry = client_entry(turn, SecurityKind::ClientCreated, &id, hotel);
-    turn.audit(entry.key(), entry);
+    audit(turn, SecurityKind::ClientCreated, Some(&id), hotel);
     Ok(client.profile(&id, turn.now()))
 }
 

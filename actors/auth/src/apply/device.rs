@@ -7,8 +7,7 @@ use contracts::auth::{
 use contracts::events::SecurityKind;
 use protocol::Timestamp;
 
-use super::session::{self, NewSession};
-use super::{authenticated_client, check_epoch, record_user};
+use super::{authenticated_client, record_user, session};
 use crate::limits::{DEVICE_INTERVAL_SECS, DEVICE_SECS, DEVICES_MAX};
 use crate::service::Timer;
 use crate::state::{CLIENT_DEVICES, DEVICES, Decision, DeviceAuthorization, USER_CODES};
@@ -22,10 +21,7 @@ fn start(
     let StartDeviceAuthorization { client: authentication, scopes, device_hash, user_code_tag } = request;
     let client = authenticated_client(turn, &authentication)?;
     client.check_grant_type(GrantType::DeviceCode)?;
-    let scopes = scopes::granted(&scopes, &[&client.scopes]);
-    if scopes.is_empty() {
-        return Err(Refusal::InvalidScope);
-    }
+    let scopes = scopes::require_some(&scopes, &[&client.scopes])?;
     if turn.has(&DEVICES, &device_hash) || turn.has(&USER_CODES, &user_code_tag) {
         return Err(Refusal::InvalidGrant(InvalidGrant::CodeNotNew));
     }
@@ -53,17 +49,12 @@ fn start(
 fn decide(turn: &mut Turn<'_>, request: DecideDeviceAuthorization) -> Result<(), Refusal> {
     let DecideDeviceAuthorization { user_code_tag, approved } = request;
     let hash = turn.get(&USER_CODES, &user_code_tag).ok_or(Refusal::NoSuchDevice)?;
-    let mut device = turn.get(&DEVICES, &hash).ok_or(Refusal::NoSuchDevice)?;
-    if device.expires_at <= turn.now() || device.decision != Decision::Pending {
-        return Err(Refusal::NoSuchDevice);
-    }
+    let device = turn.get(&DEVICES, &hash).filter(|device| device.is_pending(turn.now()));
+    let mut device = device.ok_or(Refusal::NoSuchDevice)?;
     device.decision = match approved {
         None => Decision::Denied,
         Some(grants) => {
-            let scopes = scopes::granted(&device.scopes, &[&grants.scopes]);
-            if scopes.is_empty() {
-                return Err(Refusal::InvalidScope);
-            }
+            let scopes = scopes::require_some(&device.scopes, &[&grants.scopes])?;
             record_user(turn, SecurityKind::ConsentGranted, grants.user, &device.client_id);
             Decision::Approved(grants, scopes)
         }
@@ -77,11 +68,9 @@ fn poll(turn: &mut Turn<'_>, request: PollDeviceAuthorization) -> Result<DeviceP
     let PollDeviceAuthorization { client: authentication, device_hash, refresh_hash } = request;
     let client = authenticated_client(turn, &authentication)?;
     client.check_grant_type(GrantType::DeviceCode)?;
-    let unknown = Refusal::InvalidGrant(InvalidGrant::UnknownDeviceCode);
-    let mut device = turn.get(&DEVICES, &device_hash).ok_or(unknown.clone())?;
-    if device.client_id != authentication.client_id {
-        return Err(unknown);
-    }
+    let device =
+        turn.get(&DEVICES, &device_hash).filter(|device| device.client_id == authentication.client_id);
+    let mut device = device.ok_or(Refusal::InvalidGrant(InvalidGrant::UnknownDeviceCode))?;
     let now = turn.now();
     if device.expires_at <= now {
         return Err(Refusal::ExpiredToken);
@@ -100,15 +89,7 @@ fn poll(turn: &mut Turn<'_>, request: PollDeviceAuthorization) -> Result<DeviceP
             return Ok(DevicePollReply::Pending(AuthorizationPending { slow_down }));
         }
     };
-    check_epoch(turn, &grants)?;
-    let new = NewSession {
-        user: grants.user,
-        client_id: authentication.client_id,
-        scopes,
-        hotels: grants.hotels,
-        epoch: grants.epoch,
-    };
-    let (_, grant) = session::start(turn, new, refresh_hash)?;
+    let (_, grant) = session::start(turn, grants, authentication.client_id, scopes, refresh_hash)?;
     turn.remove(&DEVICES, &device_hash);
     Ok(DevicePollReply::Granted(grant))
 }

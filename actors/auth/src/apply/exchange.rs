@@ -2,8 +2,7 @@
 
 use contracts::auth::{ExchangeCode, GrantType, InvalidGrant, Refusal, TokenExchangeReply};
 
-use super::session::{self, NewSession};
-use super::{authenticated_client, check_epoch};
+use super::{authenticated_client, session};
 use crate::Turn;
 use crate::state::CODES;
 
@@ -31,15 +30,13 @@ fn exchange_code(turn: &mut Turn<'_>, request: ExchangeCode) -> Result<TokenExch
     if code.expires_at <= turn.now() {
         return Err(invalid(InvalidGrant::CodeExpired));
     }
-    check_epoch(turn, &code.grants)?;
-    let new = NewSession {
-        user: code.grants.user,
-        client_id: authentication.client_id,
-        scopes: code.scopes.clone(),
-        hotels: code.grants.hotels.clone(),
-        epoch: code.grants.epoch,
-    };
-    let (id, grant) = session::start(turn, new, refresh_hash)?;
+    let (id, grant) = session::start(
+        turn,
+        code.grants.clone(),
+        authentication.client_id,
+        code.scopes.clone(),
+        refresh_hash,
+    )?;
     code.used = Some(id);
     turn.put(&CODES, &code_hash, &code);
     Ok(TokenExchangeReply::Granted(grant))

@@ -24,26 +24,24 @@ fn tree_of(id: &str) -> &'static Tree<String, Key> {
 
 /// Adds the first key. Without effect if there is a key, for example one of another node.
 #[group::handler]
-fn install(turn: &mut Turn<'_>, InstallKey(key): InstallKey) -> Result<(), Refusal> {
+fn install(turn: &mut Turn<'_>, InstallKey(key): InstallKey) {
     if turn.first(tree_of(&key.id), 1).is_empty() {
         add(turn, key);
     }
-    Ok(())
 }
 
 /// Adds a key that the leader generated.
 #[group::handler]
-fn generated(turn: &mut Turn<'_>, KeyGenerated(key): KeyGenerated) -> Result<(), Refusal> {
+fn generated(turn: &mut Turn<'_>, KeyGenerated(key): KeyGenerated) {
     if !turn.has(tree_of(&key.id), &key.id) {
         add(turn, key);
     }
-    Ok(())
 }
 
 /// Requests new keys, unless they are announced already. Clusters that were created before there were ID tokens get their first
 /// key of ID tokens so.
 #[group::handler]
-fn rotate(turn: &mut Turn<'_>, _: RotateKeys) -> Result<(), Refusal> {
+fn rotate(turn: &mut Turn<'_>, _: RotateKeys) {
     for (tree, effect) in [(&KEYS, Effect::GenerateKey), (&ID_TOKEN_KEYS, Effect::GenerateIdTokenKey)] {
         let keys = turn.first(tree, KEYS_MAX);
         let announced = keys.iter().any(|(_, key)| key.active_from > turn.now());
@@ -51,8 +49,7 @@ fn rotate(turn: &mut Turn<'_>, _: RotateKeys) -> Result<(), Refusal> {
             turn.effect(EFFECT_KEY, &effect);
         }
     }
-    audit(turn, SecurityKind::SigningKeyRotated, None);
-    Ok(())
+    audit(turn, SecurityKind::SigningKeyRotated, None, None);
 }
 
 /// Removes a key, so that all tokens that it signed become invalid.
@@ -75,7 +72,7 @@ fn withdraw(turn: &mut Turn<'_>, WithdrawKey { id }: &WithdrawKey) -> Result<(),
         turn.put(tree, &active_id, &Key { retired_at: None, ..active });
         turn.schedule(rotation, Timer::RotateKey(active_id));
     }
-    audit(turn, SecurityKind::SigningKeyWithdrawn, None);
+    audit(turn, SecurityKind::SigningKeyWithdrawn, None, None);
     Ok(())
 }
 

@@ -67,21 +67,15 @@ fn revoke(turn: &mut Turn<'_>, kind: u8, id: String, epoch: u32, until: Timestam
 }
 
 /// Adds the caller's sensitive action to the security log.
-fn audit(turn: &mut Turn<'_>, kind: SecurityKind, client_id: Option<&str>) {
-    let entry = RecordSecurityEntry::new(kind, turn.caller(), turn.now());
-    let entry = RecordSecurityEntry { client_id: client_id.map(str::to_owned), ..entry };
-    turn.audit(entry.key(), entry);
-}
-
-/// The security log's entry about the caller's action on a client.
-pub(crate) fn client_entry(
-    turn: &Turn<'_>,
+pub(crate) fn audit(
+    turn: &mut Turn<'_>,
     kind: SecurityKind,
-    client_id: &str,
+    client_id: Option<&str>,
     hotel: Option<HotelId>,
-) -> RecordSecurityEntry {
+) {
     let entry = RecordSecurityEntry::new(kind, turn.caller(), turn.now());
-    RecordSecurityEntry { client_id: Some(client_id.to_owned()), hotel, ..entry }
+    let entry = RecordSecurityEntry { client_id: client_id.map(str::to_owned), hotel, ..entry };
+    turn.audit(entry.key(), entry);
 }
 
 /// Adds an action of a user at a client to the security log.

@@ -4,33 +4,31 @@ use contracts::auth::{
     ClientProfile, EndAllSessions, EndSession, InvalidGrant, Refusal, RevokeAccessToken, RevokeClient,
     RevokeRefreshToken, UI_CLIENT, UserChanged,
 };
-use contracts::events::{EndAccess, SecurityKind, Viewer};
+use contracts::events::{EndAccess, RecordSecurityEntry, SecurityKind, Viewer};
 use contracts::users::WithdrawInvitations;
 use domain::HotelId;
 use protocol::{Principal, codec};
 
-use super::{authenticated_client, client_entry, is_last_operator, revoke, session};
+use super::{authenticated_client, is_last_operator, revoke, session};
 use crate::Turn;
 use crate::limits::{REVOCATION_SECS, SESSIONS_PER_USER_MAX};
 use crate::state::{
     CLIENTS, Client, EPOCHS, REFRESH_TOKENS, SESSIONS, SESSIONS_REVOKED_UNTIL, USER_SESSIONS, revoked,
 };
 
+const OTHER_CLIENT: Refusal = Refusal::InvalidGrant(InvalidGrant::TokenOfOther);
+
 /// Ends a session of the Booking UI. The reply does not reveal whether there was one.
 #[group::handler]
-fn ui_session(turn: &mut Turn<'_>, request: &EndSession) -> Result<(), Refusal> {
+fn ui_session(turn: &mut Turn<'_>, request: &EndSession) {
     end_by_token(turn, UI_CLIENT, request.refresh_hash);
-    Ok(())
 }
 
 /// Revokes a refresh token. An unknown token is not an error (RFC 7009 §2.2); a token of another client is (§2.1).
 #[group::handler]
 fn refresh_token(turn: &mut Turn<'_>, request: &RevokeRefreshToken) -> Result<(), Refusal> {
     authenticated_client(turn, &request.client)?;
-    match end_by_token(turn, &request.client.client_id, request.refresh_hash) {
-        true => Ok(()),
-        false => Err(other_client()),
-    }
+    end_by_token(turn, &request.client.client_id, request.refresh_hash).ok_or(OTHER_CLIENT)
 }
 
 /// Revokes an access token, which the API has verified.
@@ -39,7 +37,7 @@ fn access_token(turn: &mut Turn<'_>, request: RevokeAccessToken) -> Result<(), R
     let RevokeAccessToken { client, issued_to, token_id, expires_at } = request;
     authenticated_client(turn, &client)?;
     if issued_to != client.client_id {
-        return Err(other_client());
+        return Err(OTHER_CLIENT);
     }
     if expires_at > turn.now() {
         let until = expires_at.min(turn.now().plus_secs(REVOCATION_SECS));
@@ -57,9 +55,7 @@ pub(crate) fn client(
 ) -> Result<ClientProfile, Refusal> {
     let id = request.client_id;
     let mut client = turn.get(&CLIENTS, &id).ok_or(Refusal::NoSuchClient)?;
-    if request.expect.is_some_and(|version| version != client.profile(&id, turn.now()).version()) {
-        return Err(Refusal::ClientChanged);
-    }
+    client.check_version(&id, request.expect, turn.now())?;
     if client.revoked_at.is_none() {
         if turn.caller().client_id == id {
             return Err(Refusal::OwnClient);
@@ -73,7 +69,8 @@ pub(crate) fn client(
         revoke(turn, revoked::CLIENT, id.clone(), 0, until);
         announce_rights(turn, &id, None);
         // A revocation gives no rights, so any sign-in will do.
-        let entry = client_entry(turn, SecurityKind::ClientRevoked, &id, hotel);
+        let entry = RecordSecurityEntry::new(SecurityKind::ClientRevoked, turn.caller(), turn.now());
+        let entry = RecordSecurityEntry { client_id: Some(id.clone()), hotel, ..entry };
         turn.emit(entry.key(), entry);
     }
     Ok(client.profile(&id, turn.now()))
@@ -85,29 +82,24 @@ pub(super) fn withdraw_rights(turn: &mut Turn<'_>, id: &str, client: &Client) {
     revoke(turn, revoked::USER, id.to_owned(), client.epoch, until);
     let scopes = client.scopes.clone();
     let resources = client.hotels.clone();
-    announce_rights(
-        turn,
-        id,
-        Some(Principal { subject: id.to_owned(), scopes, resources, ..Principal::default() }),
-    );
+    let left = Principal { subject: id.to_owned(), scopes, resources, ..Principal::default() };
+    announce_rights(turn, id, Some(left));
 }
 
 /// `left` are the rights that a client keeps; `None` if it is revoked.
 fn announce_rights(turn: &mut Turn<'_>, id: &str, left: Option<Principal>) {
     let key = codec::hash128(&[id.as_bytes()]);
     turn.emit(key, EndAccess { client_id: id.to_owned(), left: left.as_ref().map(Viewer::of) });
-    turn.emit(
-        key,
-        WithdrawInvitations { inviter: Principal { subject: id.to_owned(), ..left.unwrap_or_default() } },
-    );
+    let inviter = Principal { subject: id.to_owned(), ..left.unwrap_or_default() };
+    turn.emit(key, WithdrawInvitations { inviter });
 }
 
 /// Ends a user's sessions of earlier epochs and revokes their access tokens. Repeated and late messages have no effect.
 #[group::handler]
-fn user(turn: &mut Turn<'_>, request: &UserChanged) -> Result<(), Refusal> {
+fn user(turn: &mut Turn<'_>, request: &UserChanged) {
     let UserChanged { user, epoch } = *request;
     if turn.get(&EPOCHS, &user).is_some_and(|known| known >= epoch) {
-        return Ok(());
+        return;
     }
     turn.put(&EPOCHS, &user, &epoch);
     for ((_, id), ()) in turn.scan(&USER_SESSIONS, &user, SESSIONS_PER_USER_MAX) {
@@ -117,15 +109,13 @@ fn user(turn: &mut Turn<'_>, request: &UserChanged) -> Result<(), Refusal> {
     }
     let until = turn.now().plus_secs(REVOCATION_SECS);
     revoke(turn, revoked::USER, user.to_string(), epoch, until);
-    Ok(())
 }
 
 /// Invalidates all sessions that started until now. This writes one row; the row is checked when a session is refreshed.
 #[group::handler]
-fn all_sessions(turn: &mut Turn<'_>, _: EndAllSessions) -> Result<(), Refusal> {
+fn all_sessions(turn: &mut Turn<'_>, _: EndAllSessions) {
     let now = turn.now();
     turn.put(&SESSIONS_REVOKED_UNTIL, &0, &now);
-    Ok(())
 }
 
 /// Ends the session of a refresh token. Returns `false` if the token was issued to another client.
@@ -140,10 +130,6 @@ fn end_by_token(turn: &mut Turn<'_>, client_id: &str, refresh_hash: [u8; 32]) ->
         }
         Some(_) => false,
     }
-}
-
-fn other_client() -> Refusal {
-    Refusal::InvalidGrant(InvalidGrant::TokenOfOther)
 }
 
 #[group::handler]

@@ -13,9 +13,7 @@ use crate::state::{CLIENTS, PreviousSecret};
 fn rotate_secret(turn: &mut Turn<'_>, request: RotateClientSecret) -> Result<ClientProfile, Refusal> {
     let RotateClientSecret { client_id: id, secret_hash, overlap_secs, expect } = request;
     let mut client = turn.get(&CLIENTS, &id).ok_or(Refusal::NoSuchClient)?;
-    if expect.is_some_and(|version| version != client.profile(&id, turn.now()).version()) {
-        return Err(Refusal::ClientChanged);
-    }
+    client.check_version(&id, expect, turn.now())?;
     if client.revoked_at.is_some() {
         return Err(Refusal::ClientRevoked);
     }
@@ -32,7 +30,7 @@ fn rotate_secret(turn: &mut Turn<'_>, request: RotateClientSecret) -> Result<Cli
             client.secret_hash.filter(|_| overlap_secs > 0).map(|hash| PreviousSecret { hash, until });
         client.secret_hash = Some(secret_hash);
         turn.put(&CLIENTS, &id, &client);
-        audit(turn, SecurityKind::ClientSecretRotated, Some(&id));
+        audit(turn, SecurityKind::ClientSecretRotated, Some(&id), None);
     }
     Ok(client.profile(&id, turn.now()))
 }

@@ -4,7 +4,7 @@ use contracts::auth::{
     BROWSER_CHARS_MAX, InvalidGrant, Refusal, SessionGrant, StartBrowserSession, StartSession, UI_CLIENT,
 };
 use contracts::events::SecurityKind;
-use domain::UserId;
+use contracts::users::Grants;
 use protocol::Slot;
 
 use super::{check_epoch, record_user, revoke};
@@ -17,15 +17,6 @@ use crate::state::{
 };
 use crate::{Turn, scopes};
 
-/// The properties of a new session.
-pub(crate) struct NewSession {
-    pub user: UserId,
-    pub client_id: String,
-    pub scopes: Vec<String>,
-    pub hotels: Vec<String>,
-    pub epoch: u32,
-}
-
 /// Starts a session of the Booking UI.
 #[group::handler]
 fn start_ui_session(turn: &mut Turn<'_>, request: StartSession) -> Result<SessionGrant, Refusal> {
@@ -35,37 +26,28 @@ fn start_ui_session(turn: &mut Turn<'_>, request: StartSession) -> Result<Sessio
 /// Starts a session of the Booking UI in a browser that is described. A description that is too long is dropped.
 #[group::handler]
 fn start_in_browser(turn: &mut Turn<'_>, request: StartBrowserSession) -> Result<SessionGrant, Refusal> {
-    let StartBrowserSession { session: request, browser } = request;
-    let StartSession { grants, scopes, refresh_hash } = request;
-    let scopes = scopes::granted(scopes.as_deref().unwrap_or_default(), &[&grants.scopes]);
-    if scopes.is_empty() {
-        return Err(Refusal::InvalidScope);
-    }
-    check_epoch(turn, &grants)?;
-    let new = NewSession {
-        user: grants.user,
-        client_id: UI_CLIENT.to_owned(),
-        scopes,
-        hotels: grants.hotels,
-        epoch: grants.epoch,
-    };
-    let (id, grant) = start(turn, new, refresh_hash)?;
+    let StartBrowserSession { session: StartSession { grants, scopes, refresh_hash }, browser } = request;
+    let scopes = scopes::require_some(scopes.as_deref().unwrap_or_default(), &[&grants.scopes])?;
+    let (id, grant) = start(turn, grants, UI_CLIENT.to_owned(), scopes, refresh_hash)?;
     if !browser.is_empty() && browser.chars().count() <= BROWSER_CHARS_MAX {
         turn.put(&BROWSERS, &id, &browser);
     }
     Ok(grant)
 }
 
-/// Starts a session with its first refresh token. Callers must not refuse afterwards.
+/// Starts a session with these of the granted scopes, and its first refresh token. Callers must not refuse afterwards.
 pub(crate) fn start(
     turn: &mut Turn<'_>,
-    new: NewSession,
+    grants: Grants,
+    client_id: String,
+    scopes: Vec<String>,
     refresh_hash: [u8; 32],
 ) -> Result<(u128, SessionGrant), Refusal> {
+    check_epoch(turn, &grants)?;
     if turn.has(&REFRESH_TOKENS, &refresh_hash) {
         return Err(Refusal::InvalidGrant(InvalidGrant::RefreshTokenNotNew));
     }
-    let NewSession { user, client_id, scopes, hotels, epoch } = new;
+    let Grants { user, hotels, epoch, .. } = grants;
     let older = turn.scan(&USER_SESSIONS, &user, SESSIONS_PER_USER_MAX);
     if older.len() == SESSIONS_PER_USER_MAX {
         end(turn, older[0].0.1);

@@ -1,6 +1,6 @@
 //! Timers for expired entries.
 
-use super::session;
+use super::{attempt, key, session};
 use crate::Turn;
 use crate::limits::{
     CODE_RETENTION_SECS, DEVICE_SECS, KEY_NOTICE_SECS, KEY_SECS, REFRESH_IDLE_SECS, REVOCATION_SECS,
@@ -25,32 +25,31 @@ pub(crate) fn secs_max(turn: &Turn<'_>, timer: &Timer) -> Option<i64> {
     })
 }
 
-/// Removes a code. It has expired, and so has the first access token issued for it.
-pub(crate) fn forget_code(turn: &mut Turn<'_>, hash: &[u8; 32]) {
-    turn.remove(&CODES, hash);
-}
-
-/// Ends a session that has expired, unless it was refreshed since the timer was set.
-pub(crate) fn expire_session(turn: &mut Turn<'_>, id: u128) {
-    let Some(found) = turn.get(&SESSIONS, &id) else { return };
-    if found.refresh_expires_at <= turn.now() {
-        session::end(turn, id);
-    } else {
-        turn.schedule(found.refresh_expires_at, Timer::ExpireSession(id));
-    }
-}
-
-/// Removes a revocation, unless it was renewed since the timer was set. All affected tokens have expired.
-pub(crate) fn forget_revoked(turn: &mut Turn<'_>, kind: u8, id: String) {
-    let key = (kind, id);
-    if turn.get(&REVOKED, &key).is_some_and(|revoked| revoked.until <= turn.now()) {
-        turn.remove(&REVOKED, &key);
-    }
-}
-
-/// Removes an expired device authorization.
-pub(crate) fn forget_device(turn: &mut Turn<'_>, hash: &[u8; 32]) {
-    if turn.get(&DEVICES, hash).is_some_and(|device| device.expires_at <= turn.now()) {
-        turn.remove(&DEVICES, hash);
+pub(crate) fn fire(turn: &mut Turn<'_>, timer: Timer) {
+    let now = turn.now();
+    match timer {
+        // The code has expired, and so has the first access token issued for it.
+        Timer::ForgetCode(hash) => turn.remove(&CODES, &hash),
+        // The session may have been refreshed since the timer was set.
+        Timer::ExpireSession(id) => match turn.get(&SESSIONS, &id) {
+            Some(session) if session.refresh_expires_at <= now => session::end(turn, id),
+            Some(session) => turn.schedule(session.refresh_expires_at, Timer::ExpireSession(id)),
+            None => {}
+        },
+        // All affected tokens have expired, unless the revocation was renewed since the timer was set.
+        Timer::ForgetRevoked(kind, id) => {
+            let key = (kind, id);
+            if turn.get(&REVOKED, &key).is_some_and(|revoked| revoked.until <= now) {
+                turn.remove(&REVOKED, &key);
+            }
+        }
+        Timer::ForgetDevice(hash) => {
+            if turn.get(&DEVICES, &hash).is_some_and(|device| device.expires_at <= now) {
+                turn.remove(&DEVICES, &hash);
+            }
+        }
+        Timer::RotateKey(id) => key::due(turn, &id),
+        Timer::DropKey(id) => key::remove_retired(turn, &id),
+        Timer::ForgetAttempt(key) => attempt::forget(turn, key),
     }
 }

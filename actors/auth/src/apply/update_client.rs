@@ -16,9 +16,7 @@ fn update_client(turn: &mut Turn<'_>, request: UpdateClient) -> Result<ClientPro
     if client.revoked_at.is_some() {
         return Err(Refusal::ClientRevoked);
     }
-    if expected_version.is_some_and(|expected| expected != client.profile(&id, turn.now()).version()) {
-        return Err(Refusal::ClientChanged);
-    }
+    client.check_version(&id, expected_version, turn.now())?;
     // The same rules apply as to a new client with these properties.
     let whole = CreateClient {
         id: None,
@@ -31,14 +29,11 @@ fn update_client(turn: &mut Turn<'_>, request: UpdateClient) -> Result<ClientPro
         hotels: request.hotels.unwrap_or_else(|| client.hotels.clone()),
     };
     check(&whole).map_err(Refusal::Invalid)?;
-    let mut grant_types = whole.grant_types;
-    grant_types.sort_unstable();
-    grant_types.dedup();
     let mut changed = Client {
         name: whole.name,
         redirect_uris: whole.redirect_uris,
         scopes: scopes::sorted(whole.scopes),
-        grant_types,
+        grant_types: scopes::sorted(whole.grant_types),
         hotels: scopes::sorted(whole.hotels),
         ..client.clone()
     };
@@ -52,7 +47,7 @@ fn update_client(turn: &mut Turn<'_>, request: UpdateClient) -> Result<ClientPro
     }
     if changed != client {
         turn.put(&CLIENTS, &id, &changed);
-        audit(turn, SecurityKind::ClientUpdated, Some(&id));
+        audit(turn, SecurityKind::ClientUpdated, Some(&id), None);
     }
     Ok(changed.profile(&id, turn.now()))
 }

@@ -34,8 +34,7 @@ fn issue(auth: &Auth, view: &View<'_>, request: IssueIdToken) -> Result<IdToken,
     if !session.scopes.iter().any(|scope| scope == scope::OPENID) {
         return Err(Refusal::InvalidScope);
     }
-    let active = view.all(&ID_TOKEN_KEYS).filter(|(_, key)| key.is_active(view.now()));
-    let (id, key) = active.max_by_key(|(_, key)| key.active_from).ok_or(Refusal::NoKey)?;
+    let (id, key) = super::active_key(view, &ID_TOKEN_KEYS)?;
     let now = view.now().seconds();
     let claims = Claims {
         iss: auth.issuer().to_owned(),

@@ -37,12 +37,12 @@ fn refresh_token(
     let IntrospectRefreshToken { client, refresh_hash } = request;
     Client::authenticated(view.get(&CLIENTS, &client.client_id), client, view.now())?;
     let token = view.get(&REFRESH_TOKENS, refresh_hash).filter(|token| token.first_used_at.is_none());
-    let found = token.and_then(|token| Some((view.get(&SESSIONS, &token.session)?, token)));
+    let valid = token.and_then(|token| Some((view.get(&SESSIONS, &token.session)?, token)));
     // A refresh token is introspected by its own client only (RFC 7662 §4).
-    let found = found.filter(|(session, _)| {
+    let valid = valid.filter(|(session, _)| {
         session.client_id == client.client_id && session.refresh_expires_at > view.now()
     });
-    Ok(found.map(|(session, token)| Introspection {
+    Ok(valid.map(|(session, token)| Introspection {
         scopes: session.scopes,
         client_id: session.client_id,
         subject: session.user.to_string(),

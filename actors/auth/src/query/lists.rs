@@ -42,11 +42,9 @@ fn revocations(view: &View<'_>, _: GetRevocations) -> RevocationList {
 #[group::handler]
 fn operators(view: &View<'_>, _: ListOperators) -> Vec<OperatorClient> {
     let operates = |client: &Client| {
-        let of_cluster =
-            |name: &String| [scope::CLUSTER_READ, scope::CLUSTER_MANAGE].contains(&name.as_str());
         client.revoked_at.is_none()
             && client.grant_types.contains(&GrantType::ClientCredentials)
-            && client.scopes.iter().any(of_cluster)
+            && scope::grants(&client.scopes, scope::CLUSTER_READ)
     };
     let operator = |(id, client): (String, Client)| {
         let previous = client.previous_secret.filter(|previous| previous.until > view.now());
@@ -64,8 +62,8 @@ fn operators(view: &View<'_>, _: ListOperators) -> Vec<OperatorClient> {
 #[group::handler]
 fn clients(view: &View<'_>, request: &ListClients) -> ClientPage {
     let limit = request.limit.clamp(1, PAGE_MAX) as usize;
-    let found = view.all_after(&CLIENTS, &request.after.clone().unwrap_or_default()).take(limit + 1);
-    let mut clients: Vec<_> = found.map(|(id, client)| client.profile(&id, view.now())).collect();
+    let rows = view.all_after(&CLIENTS, &request.after.clone().unwrap_or_default()).take(limit + 1);
+    let mut clients: Vec<_> = rows.map(|(id, client)| client.profile(&id, view.now())).collect();
     let more = clients.len() > limit;
     clients.truncate(limit);
     ClientPage { clients, more }

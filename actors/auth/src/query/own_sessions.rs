@@ -30,10 +30,10 @@ fn list(
     let ids = view.scan(&USER_SESSIONS, &user).take(SESSIONS_PER_USER_MAX).map(|((_, id), ())| id);
     let sessions = ids.filter_map(|id| Some((id, view.get(&SESSIONS, &id)?)));
     let active = sessions.filter(|(_, session)| is_active(view, session));
-    let mut found: Vec<OwnSession> =
+    let mut listed: Vec<OwnSession> =
         active.filter_map(|(id, session)| describe(view, id, session, own.as_deref())).collect();
-    found.reverse();
-    Ok(found)
+    listed.reverse();
+    Ok(listed)
 }
 
 /// Who is signed in with a session of the Booking UI.

@@ -1,14 +1,12 @@
 //! Issues access tokens. Claims derive from the state: the caller chooses the token's id and a subset of scopes only.
 
-use std::sync::Arc;
-
 use contracts::auth::{
     BearerToken, GrantType, InvalidField, IssueClientToken, IssueServiceToken, IssueSessionToken,
     IssuedToken, Refusal, UI_CLIENT,
 };
 use group::View;
 use protocol::Principal;
-use token::{AUDIENCE, Claims, SigningKey};
+use token::{AUDIENCE, Claims};
 
 use crate::limits::ACCESS_TOKEN_SECS;
 use crate::scopes;
@@ -23,33 +21,21 @@ fn service_token(auth: &Auth, view: &View<'_>, request: IssueServiceToken) -> Re
     if on_behalf_of.as_deref().is_some_and(|actor| !protocol::is_actor(actor)) {
         return Err(Refusal::Invalid(InvalidField::OnBehalfOf));
     }
-    let subject = format!("svc:{service}");
-    let identity = Identity { client_id: subject.clone(), subject, on_behalf_of, ..Identity::default() };
-    sign(auth, view, identity, scopes, token_id)
+    let claims = Claims { on_behalf_of, ..client_claims(auth, view, format!("svc:{service}"), token_id) };
+    sign(auth, view, claims, scopes)
 }
 
 /// A token for the client credentials grant.
 #[group::handler]
 fn client_token(auth: &Auth, view: &View<'_>, request: IssueClientToken) -> Result<IssuedToken, Refusal> {
     let IssueClientToken { client: authentication, scopes, token_id } = request;
-    let found = view.get(&CLIENTS, &authentication.client_id);
-    let client = Client::authenticated(found, &authentication, view.now())?;
+    let stored = view.get(&CLIENTS, &authentication.client_id);
+    let client = Client::authenticated(stored, &authentication, view.now())?;
     client.check_grant_type(GrantType::ClientCredentials)?;
-    let scopes = scopes::granted(&scopes, &[&client.scopes]);
-    if scopes.is_empty() {
-        return Err(Refusal::InvalidScope);
-    }
-    let id = authentication.client_id;
+    let scopes = scopes::require_some(&scopes, &[&client.scopes])?;
     let Client { hotels, epoch, .. } = client;
-    let identity = Identity {
-        client_id: id.clone(),
-        subject: id,
-        hotels,
-        epoch,
-        client_epoch: epoch,
-        ..Identity::default()
-    };
-    sign(auth, view, identity, scopes, token_id)
+    let claims = client_claims(auth, view, authentication.client_id, token_id);
+    sign(auth, view, Claims { resources: hotels, epoch, client_epoch: epoch, ..claims }, scopes)
 }
 
 /// A token of a session, for the service that manages it.
@@ -86,65 +72,43 @@ fn session_token(
     if !scopes.iter().any(|scope| contracts::scope::is_of_staff(scope)) {
         hotels.clear();
     }
-    let identity = Identity {
+    let claims = Claims {
         subject: session.user.to_string(),
-        client_id: session.client_id,
-        on_behalf_of: None,
-        hotels,
+        resources: hotels,
         client_epoch,
         auth_time: Some(session.started_at.seconds()),
         epoch: session.epoch,
         family: Some(session_name(id)),
+        ..client_claims(auth, view, session.client_id, request.token_id)
     };
-    sign(auth, view, identity, scopes, request.token_id)
+    sign(auth, view, claims, scopes)
 }
 
-/// The claims that identify the holder of a token.
-#[derive(Default)]
-struct Identity {
-    subject: String,
-    client_id: String,
-    on_behalf_of: Option<String>,
-    hotels: Vec<String>,
-    epoch: u32,
-    family: Option<String>,
-    client_epoch: u32,
-    auth_time: Option<i64>,
-}
-
-fn sign(
-    auth: &Auth,
-    view: &View<'_>,
-    identity: Identity,
-    scopes: Vec<String>,
-    token_id: String,
-) -> Result<IssuedToken, Refusal> {
-    let key = active_key(auth, view)?;
+/// The claims of a client that acts in its own name, without scopes and hotels.
+fn client_claims(auth: &Auth, view: &View<'_>, client_id: String, token_id: String) -> Claims {
     let now = view.now();
-    let expires_at = now.plus_secs(ACCESS_TOKEN_SECS);
-    let claims = Claims {
+    Claims {
         issuer: auth.issuer().to_owned(),
-        subject: identity.subject,
+        subject: client_id.clone(),
         audience: AUDIENCE.to_owned(),
         issued_at: now,
         not_before: now,
-        expires_at,
+        expires_at: now.plus_secs(ACCESS_TOKEN_SECS),
         token_id,
-        client_id: identity.client_id,
-        scope: scopes.join(" "),
-        on_behalf_of: identity.on_behalf_of,
-        resources: identity.hotels,
-        epoch: identity.epoch,
-        family: identity.family,
-        client_epoch: identity.client_epoch,
-        auth_time: identity.auth_time,
-    };
-    Ok(IssuedToken { token: BearerToken(key.sign(&claims)), expires_at, scopes })
+        client_id,
+        scope: String::new(),
+        on_behalf_of: None,
+        resources: Vec::new(),
+        epoch: 0,
+        family: None,
+        client_epoch: 0,
+        auth_time: None,
+    }
 }
 
-/// The newest active key.
-fn active_key(auth: &Auth, view: &View<'_>) -> Result<Arc<SigningKey>, Refusal> {
-    let active = view.all(&KEYS).filter(|(_, key)| key.is_active(view.now()));
-    let (id, key) = active.max_by_key(|(_, key)| key.active_from).ok_or(Refusal::NoKey)?;
-    auth.open_key(&id, &key.sealed)
+fn sign(auth: &Auth, view: &View<'_>, claims: Claims, scopes: Vec<String>) -> Result<IssuedToken, Refusal> {
+    let (id, key) = super::active_key(view, &KEYS)?;
+    let claims = Claims { scope: scopes.join(" "), ..claims };
+    let token = BearerToken(auth.open_key(&id, &key.sealed)?.sign(&claims));
+    Ok(IssuedToken { token, expires_at: claims.expires_at, scopes })
 }

@@ -92,7 +92,7 @@ pub(super) fn validate(
         (..) => return Err(InvalidRequest::Page("unknown-redirect-uri")),
     };
     let state = parameters.get("state").map(str::to_owned);
-    let mode = parameters.get("response_mode").map_or(Some(ResponseMode::Query), ResponseMode::parse);
+    let mode = parameters.get("response_mode").map_or(Some(ResponseMode::Query), |name| name.parse().ok());
     let response = ResponseTarget {
         uri: target,
         state: state.clone().filter(|state| state.len() <= STATE_BYTES_MAX),

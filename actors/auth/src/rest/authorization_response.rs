@@ -4,11 +4,12 @@
 use std::sync::LazyLock;
 
 use data_encoding::BASE64;
+use poem::http::Method;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
-use super::pages::LocalPages;
 use super::redirect::{BrowserResponse, Sources, form_action_source, with_parameters};
+use super::sign_in::Visit;
 
 /// Posts the form. Its hash is in the content security policy.
 const SCRIPT: &str = "document.forms[0].submit()";
@@ -25,23 +26,13 @@ pub(super) struct ResponseTarget {
 }
 
 /// The parameter `response_mode`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, strum::EnumString, strum::VariantNames,
+)]
+#[strum(serialize_all = "snake_case")]
 pub(super) enum ResponseMode {
     Query,
     FormPost,
-}
-
-impl ResponseMode {
-    /// The supported values, for the server's metadata.
-    pub const NAMES: [&str; 2] = ["query", "form_post"];
-
-    pub fn parse(name: &str) -> Option<Self> {
-        match name {
-            "query" => Some(Self::Query),
-            "form_post" => Some(Self::FormPost),
-            _ => None,
-        }
-    }
 }
 
 #[derive(Serialize)]
@@ -55,33 +46,27 @@ struct FormPost<'a> {
     target: &'a str,
     fields: Vec<Field<'a>>,
     script: &'static str,
-    language: &'static str,
-    direction: &'static str,
 }
 
-impl ResponseTarget {
-    /// The response with these parameters, `state` and `iss` (RFC 9207). `after_form`: the request submitted a form.
-    pub fn respond(
-        &self,
-        pages: &LocalPages<'_>,
-        issuer: &str,
-        parameters: &[(&str, &str)],
-        after_form: bool,
-    ) -> BrowserResponse {
+impl Visit<'_> {
+    /// The response with these parameters, `state` and `iss` (RFC 9207).
+    pub fn respond(&self, target: &ResponseTarget, parameters: &[(&str, &str)]) -> BrowserResponse {
         let mut parameters = parameters.to_vec();
-        parameters.push(("iss", issuer));
-        parameters.extend(self.state.as_deref().map(|state| ("state", state)));
-        match self.mode {
+        parameters.push(("iss", &self.context.public_url));
+        parameters.extend(target.state.as_deref().map(|state| ("state", state)));
+        match target.mode {
             ResponseMode::Query => {
-                BrowserResponse::Redirect { location: with_parameters(&self.uri, &parameters), after_form }
+                let after_form = self.request.method() == Method::POST;
+                BrowserResponse::Redirect { location: with_parameters(&target.uri, &parameters), after_form }
             }
             ResponseMode::FormPost => {
                 let fields = parameters.iter().map(|(name, value)| Field { name, value }).collect();
-                let (language, direction) = pages.language();
-                let view = FormPost { target: &self.uri, fields, script: SCRIPT, language, direction };
-                let sources =
-                    Sources { form_action: form_action_source(&self.uri), script: Some(SCRIPT_HASH.clone()) };
-                pages.page_of("form_post.html", &view, sources)
+                let view = FormPost { target: &target.uri, fields, script: SCRIPT };
+                let sources = Sources {
+                    form_action: form_action_source(&target.uri),
+                    script: Some(SCRIPT_HASH.clone()),
+                };
+                self.pages.page_of("form_post.html", &view, sources)
             }
         }
     }

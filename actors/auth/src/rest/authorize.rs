@@ -20,9 +20,9 @@ use super::authorization_request::{InvalidRequest, ValidRequest, validate};
 use super::authorization_response::ResponseTarget;
 use super::browser_user::BrowserUser;
 use super::code::{self, SignInFacts};
-use super::pages::{ClientView, FormData, Page};
+use super::pages::{ClientView, FormData};
 use super::redirect::{BrowserResponse, form_action_source};
-use super::sign_in::Asked;
+use super::sign_in::{Asked, Visit};
 use super::{Context, Tag, registration};
 
 /// Lifetime of a consent page, in seconds.
@@ -71,11 +71,17 @@ impl Authorize {
     /// `max_age`, `login_hint`, `ui_locales` and `resource` (RFC 8707).
     #[oai(path = "/authorize", method = "get", operation_id = "authorize")]
     async fn show(&self, request: &Request) -> BrowserResponse {
+        let visit = Visit::new(&self.context, request);
         let parameters = Parameters::of_query(request);
-        let Ok(call) = self.context.call(request).await else { return self.unavailable(request) };
-        let client = match self.client(request, &call, &parameters).await {
-            Ok(client) => client,
-            Err(page) => return page,
+        let Ok(call) = self.context.call(request).await else { return visit.unavailable() };
+        // Without a known client, the redirect URI is not trusted.
+        let Some(client_id) = parameters.get("client_id").filter(|id| *id != UI_CLIENT) else {
+            return visit.error_page("not-registered");
+        };
+        let client = match self.context.find_client(&call, client_id).await {
+            Ok(client) if client.revoked_at.is_none() => client,
+            Ok(_) | Err(Failure::Refused(_)) => return visit.error_page("not-registered"),
+            Err(_) => return visit.unavailable(),
         };
         // Anybody can register an address. Users go there only from a page that names it (RFC 9700 §4.11.2).
         let is_unvetted = |response: &ResponseTarget| {
@@ -83,15 +89,15 @@ impl Authorize {
         };
         match validate(&parameters, &client, &self.context.public_url) {
             Ok(valid) if valid.prompt.none && is_unvetted(&valid.response) => {
-                self.error_page(request, "invalid-request")
+                visit.error_page("invalid-request")
             }
             Err(InvalidRequest::Client { response, .. }) if is_unvetted(&response) => {
-                self.error_page(request, "invalid-request")
+                visit.error_page("invalid-request")
             }
-            Ok(valid) => self.begin(request, &call, &client, valid).await,
-            Err(InvalidRequest::Page(why)) => self.error_page(request, why),
+            Ok(valid) => visit.begin(&call, &client, valid).await,
+            Err(InvalidRequest::Page(why)) => visit.error_page(why),
             Err(InvalidRequest::Client { response, error, description }) => {
-                self.error(request, &response, error, description, false)
+                visit.error(&response, error, description)
             }
         }
     }
@@ -101,52 +107,39 @@ impl Authorize {
     /// Only the page of the `GET` operation sends this request.
     #[oai(path = "/authorize", method = "post", operation_id = "decideAuthorization")]
     async fn decide(&self, request: &Request, form: Form<Decision>) -> BrowserResponse {
-        let Ok(form) = form.checked() else { return self.error_page(request, "malformed") };
-        if !self.context.is_our_form(request, &form) {
-            return self.error_page(request, "not-our-form");
+        let visit = Visit::new(&self.context, request);
+        let Ok(form) = form.checked() else { return visit.error_page("malformed") };
+        if !visit.is_our_form(&form) {
+            return visit.error_page("not-our-form");
         }
-        let now = Timestamp::wall_clock();
-        let Ok(shown) = self.context.requests.open::<Shown>(form.get("request").unwrap_or_default(), now)
-        else {
-            return self.error_page(request, "expired");
+        let sealed = form.get("request").unwrap_or_default();
+        let Ok(shown) = self.context.requests.open::<Shown>(sealed, Timestamp::wall_clock()) else {
+            return visit.error_page("expired");
         };
         match form.get("decision") {
-            Some("allow") => self.allow(request, &form, shown).await,
-            Some("switch") => self.ask(request, &shown.request, &Asked::default()).await,
-            _ => {
-                self.error(request, &shown.request.response, "access_denied", "The user denied access.", true)
-            }
+            Some("allow") => visit.allow_app(&form, shown).await,
+            Some("switch") => visit.ask(&shown.request, Asked::default()).await,
+            _ => visit.error(&shown.request.response, "access_denied", "The user denied access."),
         }
     }
 }
 
-impl Authorize {
+impl Visit<'_> {
     /// Answers at once where the user need not decide; otherwise shows the page.
-    async fn begin(
-        &self,
-        request: &Request,
-        call: &Call,
-        client: &ClientProfile,
-        valid: ValidRequest,
-    ) -> BrowserResponse {
-        let Ok(user) = self.context.browser_user(request, call).await else {
-            return match valid.prompt.none {
-                true => self.busy(request, &valid.response, false),
-                false => self.unavailable(request),
-            };
-        };
+    async fn begin(&self, call: &Call, client: &ClientProfile, valid: ValidRequest) -> BrowserResponse {
+        let none = valid.prompt.none;
+        let unavailable = || if none { self.busy(&valid.response) } else { self.unavailable() };
+        let Ok(user) = self.browser_user(call).await else { return unavailable() };
         let is_recent = |user: &BrowserUser| {
             let age = Timestamp::wall_clock().seconds() - user.signed_in_at.seconds();
             // With 0, the user always signs in again.
             valid.max_age_secs.is_none_or(|max| age.max(0) < max)
         };
-        let user = user.filter(|user| !valid.prompt.login && is_recent(user));
-        let none = valid.prompt.none;
-        let Some(user) = user else {
+        let Some(user) = user.filter(|user| !valid.prompt.login && is_recent(user)) else {
             let why = "The user is not signed in, or not recently enough.";
             return match none {
-                true => self.error(request, &valid.response, "login_required", why, false),
-                false => self.page(request, client, &valid, None, &Asked::default()),
+                true => self.error(&valid.response, "login_required", why),
+                false => self.app_page(client, &valid, None, Asked::default()),
             };
         };
         // Another app on the device could receive a code that was sent to a custom scheme or to a port (RFC 8252 §8.6), so a
@@ -154,83 +147,51 @@ impl Authorize {
         let is_assured =
             client.kind == ClientKind::Confidential || valid.response.uri.starts_with("https://");
         if !valid.prompt.consent && is_assured {
-            let BrowserUser { grants, signed_in_at, .. } = &user;
-            let consented = self.context.has_consented(call, grants.user, &client.id, &valid.scopes).await;
-            match consented {
-                Ok(true) => {
-                    return self.issue(request, call, valid, grants.clone(), *signed_in_at, false).await;
-                }
+            match self.has_consented(call, user.grants.user, &client.id, &valid.scopes).await {
+                Ok(true) => return self.issue(call, valid, user.grants, user.signed_in_at).await,
                 Ok(false) => {}
-                Err(_) if none => return self.busy(request, &valid.response, false),
-                Err(_) => return self.unavailable(request),
+                Err(_) => return unavailable(),
             }
         }
         match none {
-            true => {
-                self.error(request, &valid.response, "consent_required", "The user has to consent.", false)
-            }
-            false => self.page(request, client, &valid, Some(&user), &Asked::default()),
-        }
-    }
-
-    async fn allow(&self, request: &Request, form: &Parameters, shown: Shown) -> BrowserResponse {
-        let Ok(call) = self.context.call(request).await else { return self.unavailable(request) };
-        let Some(account) = shown.account else {
-            return match self.context.sign_in(request, &call, form).await {
-                Ok(signed_in) if signed_in.lacks(&shown.request.scopes) => {
-                    let pages = self.context.pages.of(request);
-                    pages.notice(StatusCode::OK, "second-factor", "second-factor-text")
-                }
-                Ok(signed_in) => {
-                    self.issue_after_form(
-                        request,
-                        &call,
-                        shown.request,
-                        signed_in.grants,
-                        Timestamp::wall_clock(),
-                    )
-                    .await
-                }
-                Err(asked) => self.ask(request, &shown.request, &asked).await,
-            };
-        };
-        // The user may have signed out, or signed in as somebody else, since the page was shown.
-        match self.context.browser_user(request, &call).await {
-            Ok(Some(user)) if user.grants.user.to_string() == account => {
-                self.issue_after_form(request, &call, shown.request, user.grants, user.signed_in_at).await
-            }
-            Ok(_) => {
-                let message = Some(self.context.pages.of(request).text("signed-out"));
-                self.ask(request, &shown.request, &Asked { message, ..Asked::default() }).await
-            }
-            Err(_) => self.unavailable(request),
+            true => self.error(&valid.response, "consent_required", "The user has to consent."),
+            false => self.app_page(client, &valid, Some(user), Asked::default()),
         }
     }
 
     /// Sends an authorization code to the client that the user has allowed on the page.
-    async fn issue_after_form(
+    async fn allow_app(
         &self,
-        request: &Request,
-        call: &Call,
-        valid: ValidRequest,
-        grants: Grants,
-        signed_in_at: Timestamp,
+        form: &Parameters,
+        Shown { request: valid, account }: Shown,
     ) -> BrowserResponse {
-        if self.context.store_client(request, call, &valid.client_id).await.is_err() {
-            return self.busy(request, &valid.response, true);
+        let Ok(call) = self.context.call(self.request).await else { return self.unavailable() };
+        let (grants, signed_in_at) = match account {
+            None => match self.sign_in(&call, form).await {
+                Ok(signed_in) if signed_in.lacks(&valid.scopes) => return self.needs_second_factor(),
+                Ok(signed_in) => (signed_in.grants, Timestamp::wall_clock()),
+                Err(asked) => return self.ask(&valid, asked).await,
+            },
+            // The user may have signed out, or signed in as somebody else, since the page was shown.
+            Some(account) => match self.browser_user(&call).await {
+                Ok(Some(user)) if user.grants.user.to_string() == account => (user.grants, user.signed_in_at),
+                Ok(_) => return self.ask(&valid, self.signed_out()).await,
+                Err(_) => return self.unavailable(),
+            },
+        };
+        if self.context.store_client(self.request, &call, &valid.client_id).await.is_err() {
+            return self.busy(&valid.response);
         }
-        self.issue(request, call, valid, grants, signed_in_at, true).await
+        self.issue(&call, valid, grants, signed_in_at).await
     }
 
     /// Sends an authorization code to the client.
     async fn issue(
         &self,
-        http: &Request,
         call: &Call,
         valid: ValidRequest,
         grants: Grants,
         signed_in_at: Timestamp,
-        after_form: bool,
     ) -> BrowserResponse {
         let ValidRequest { client_id, redirect_uri, response, scopes, challenge, nonce, .. } = valid;
         let is_openid = scopes.iter().any(|scope| scope == scope::OPENID);
@@ -240,122 +201,71 @@ impl Authorize {
         let client_id = registration::stored_id(client_id);
         let request =
             IssueAuthorizationCode { code_hash, client_id, redirect_uri, challenge, scopes, grants };
-        let (error, description) = match self.context.client.call(call, request).await {
-            Ok(_) => return self.respond(http, &response, &[("code", code.as_str())], after_form),
+        let refuse = |error, description| self.error(&response, error, description);
+        match self.context.client.call(call, request).await {
+            Ok(()) => self.respond(&response, &[("code", code.as_str())]),
             Err(Failure::Refused(Refusal::InvalidScope)) => {
-                ("invalid_scope", "The user has none of the requested scopes.")
+                refuse("invalid_scope", "The user has none of the requested scopes.")
             }
             Err(Failure::Refused(Refusal::InvalidClient | Refusal::InvalidRedirect)) => {
-                return self.error_page(http, "no-longer-registered");
+                self.error_page("no-longer-registered")
             }
             Err(Failure::Refused(Refusal::UnauthorizedClient)) => {
-                ("unauthorized_client", "The client cannot use the authorization code grant.")
+                refuse("unauthorized_client", "The client cannot use the authorization code grant.")
             }
-            Err(Failure::Refused(_)) => ("server_error", "The request could not be granted."),
-            Err(_) => return self.busy(http, &response, after_form),
-        };
-        self.error(http, &response, error, description, after_form)
-    }
-
-    /// The client of an authorization request. Without a known client, the redirect URI is not trusted.
-    async fn client(
-        &self,
-        request: &Request,
-        call: &Call,
-        parameters: &Parameters,
-    ) -> Result<ClientProfile, BrowserResponse> {
-        let unknown = "not-registered";
-        let client_id = parameters.get("client_id").filter(|id| *id != UI_CLIENT);
-        let client_id = client_id.ok_or_else(|| self.error_page(request, unknown))?;
-        match self.context.find_client(call, client_id).await {
-            Ok(client) if client.revoked_at.is_none() => Ok(client),
-            Ok(_) | Err(Failure::Refused(_)) => Err(self.error_page(request, unknown)),
-            Err(_) => Err(self.unavailable(request)),
+            Err(Failure::Refused(_)) => refuse("server_error", "The request could not be granted."),
+            Err(_) => self.busy(&response),
         }
     }
 
     /// The page with the password, whoever is signed in.
-    async fn ask(&self, request: &Request, valid: &ValidRequest, asked: &Asked) -> BrowserResponse {
-        let Ok(call) = self.context.call(request).await else { return self.unavailable(request) };
+    async fn ask(&self, valid: &ValidRequest, asked: Asked) -> BrowserResponse {
+        let Ok(call) = self.context.call(self.request).await else { return self.unavailable() };
         match self.context.find_client(&call, &valid.client_id).await {
-            Ok(client) => self.page(request, &client, valid, None, asked),
-            Err(_) => self.unavailable(request),
+            Ok(client) => self.app_page(&client, valid, None, asked),
+            Err(_) => self.unavailable(),
         }
     }
 
-    fn page(
+    fn app_page(
         &self,
-        request: &Request,
         client: &ClientProfile,
         valid: &ValidRequest,
-        user: Option<&BrowserUser>,
-        asked: &Asked,
+        user: Option<BrowserUser>,
+        asked: Asked,
     ) -> BrowserResponse {
-        let (csrf, cookie) = self.context.form_token(request);
-        let pages = self.context.pages.of(request);
-        let shown = Shown { request: valid.clone(), account: user.map(|user| user.grants.user.to_string()) };
+        let title = if user.is_some() { "title-allow" } else { "title-sign-in" };
+        let account = user.as_ref().map(|user| user.grants.user.to_string());
+        let shown = Shown { request: valid.clone(), account };
         let sealed = self.context.requests.seal(&shown, Some(Timestamp::wall_clock().plus_secs(PAGE_SECS)));
-        let typed = Some(asked.email.as_str()).filter(|email| !email.is_empty());
+        let typed = Some(asked.email).filter(|email| !email.is_empty());
         let form = FormData {
-            action: pages.action(format!("{}/oauth/authorize", self.context.public_url)),
+            action: self.action("/oauth/authorize"),
             client: Some(ClientView {
                 is_registered_by_itself: registration::is_registered_by_itself(&client.id),
-                ..pages.client(client.name.clone(), &valid.scopes, Some(&valid.response.uri))
+                ..self.pages.client(client.name.clone(), &valid.scopes, Some(&valid.response.uri))
             }),
             request: Some(sealed),
-            user_code: None,
-            csrf,
-            user: None,
-            account: user.map(|user| user.email.clone()),
-            proof: asked.proof.clone(),
-            email: typed.or(valid.login_hint.as_deref()).unwrap_or_default().to_owned(),
+            account: user.map(|user| user.email),
+            proof: asked.proof,
+            email: typed.or(shown.request.login_hint).unwrap_or_default(),
+            ..FormData::default()
         };
-        let page = Page {
-            title: pages.text(if user.is_some() { "title-allow" } else { "title-sign-in" }),
-            message: asked.message.clone(),
-            is_error: asked.message.is_some(),
-            form: Some(form),
-        };
-        let form_action = form_action_source(&valid.response.uri);
-        pages.render(StatusCode::OK, &page, form_action, cookie)
-    }
-
-    fn respond(
-        &self,
-        request: &Request,
-        response: &ResponseTarget,
-        parameters: &[(&str, &str)],
-        after_form: bool,
-    ) -> BrowserResponse {
-        let pages = self.context.pages.of(request);
-        response.respond(&pages, &self.context.public_url, parameters, after_form)
+        self.form_page(title, asked.message, form, form_action_source(&valid.response.uri))
     }
 
     /// An error for the client, in English.
-    fn error(
-        &self,
-        request: &Request,
-        response: &ResponseTarget,
-        error: &str,
-        description: &str,
-        after_form: bool,
-    ) -> BrowserResponse {
-        let parameters = [("error", error), ("error_description", description)];
-        self.respond(request, response, &parameters, after_form)
+    fn error(&self, response: &ResponseTarget, error: &str, description: &str) -> BrowserResponse {
+        self.respond(response, &[("error", error), ("error_description", description)])
     }
 
     /// The error for a client while a service is unavailable.
-    fn busy(&self, request: &Request, response: &ResponseTarget, after_form: bool) -> BrowserResponse {
-        self.error(request, response, "temporarily_unavailable", "Try again in a moment.", after_form)
+    fn busy(&self, response: &ResponseTarget) -> BrowserResponse {
+        self.error(response, "temporarily_unavailable", "Try again in a moment.")
     }
 
     /// `why` is the key of a text.
-    fn error_page(&self, request: &Request, why: &str) -> BrowserResponse {
-        self.context.pages.of(request).notice(StatusCode::BAD_REQUEST, "not-signed-in", why)
-    }
-
-    fn unavailable(&self, request: &Request) -> BrowserResponse {
-        let pages = self.context.pages.of(request);
-        pages.notice(StatusCode::SERVICE_UNAVAILABLE, "try-again", "unavailable")
+    fn error_page(&self, why: &str) -> BrowserResponse {
+        self.pages.notice(StatusCode::BAD_REQUEST, "not-signed-in", why)
     }
 }

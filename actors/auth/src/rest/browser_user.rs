@@ -1,15 +1,13 @@
 //! The user who is signed in at the Booking UI in the browser that sends a request.
 
-use std::sync::Arc;
-
 use contracts::auth::{AuthorizedApp, BrowserSession, GetBrowserSession, ListOwnSessions};
 use contracts::users::{GetOwnAccount, Grants};
 use domain::UserId;
 use group::{Call, Failure, Unavailable};
-use poem::Request;
 use protocol::Timestamp;
+use visitor::browser_session::session_of;
 
-use super::Context;
+use super::sign_in::Visit;
 
 /// A signed-in user.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -20,32 +18,25 @@ pub(super) struct BrowserUser {
     pub signed_in_at: Timestamp,
 }
 
-impl Context {
+impl Visit<'_> {
     /// The signed-in user, if there is one.
     ///
     /// # Errors
     /// When a service is unavailable.
-    pub(super) async fn browser_user(
-        &self,
-        request: &Request,
-        call: &Call,
-    ) -> Result<Option<BrowserUser>, Unavailable> {
+    pub(super) async fn browser_user(&self, call: &Call) -> Result<Option<BrowserUser>, Unavailable> {
         let now = Timestamp::wall_clock();
-        let Some(session) =
-            visitor::browser_session::session_of(request, &self.sessions, now, self.is_secure())
-        else {
+        let Some(session) = session_of(self.request, &self.context.sessions, now, self.is_secure()) else {
             return Ok(None);
         };
-        let found = available(self.client.call(call, GetBrowserSession { session }).await)?;
-        let Some(session) = found.flatten() else { return Ok(None) };
-        let BrowserSession { grants, signed_in_at } = session;
+        let session = available(self.context.client.call(call, GetBrowserSession { session }).await)?;
+        let Some(BrowserSession { grants, signed_in_at }) = session.flatten() else { return Ok(None) };
         // The session of an app counts as a new sign-in, so staff must not get one from a screen that was left unlocked.
         let is_staff = grants.scopes.iter().any(|scope| contracts::scope::is_of_staff(scope));
         if is_staff && signed_in_at.plus_secs(token::RECENT_SIGN_IN_SECS) < now {
             return Ok(None);
         }
         let own_call = self.on_behalf_of(call, grants.user).await?;
-        let account = available(self.client.call(&own_call, GetOwnAccount).await)?;
+        let account = available(self.context.client.call(&own_call, GetOwnAccount).await)?;
         Ok(account.map(|account| BrowserUser { grants, email: account.email, signed_in_at }))
     }
 
@@ -61,14 +52,14 @@ impl Context {
         scopes: &[String],
     ) -> Result<bool, Unavailable> {
         let call = self.on_behalf_of(call, user).await?;
-        let sessions = available(self.client.call(&call, ListOwnSessions { token: None }).await)?;
+        let sessions = available(self.context.client.call(&call, ListOwnSessions { token: None }).await)?;
         let apps = AuthorizedApp::of_sessions(&sessions.unwrap_or_default());
         let app = apps.into_iter().find(|app| app.client_id == client_id);
         Ok(app.is_some_and(|app| scopes.iter().all(|scope| contracts::scope::grants(&app.scopes, scope))))
     }
 
     async fn on_behalf_of(&self, call: &Call, user: UserId) -> Result<Call, Unavailable> {
-        let token: Arc<str> = self.credentials.service_token("auth", Some(&user.to_string())).await?;
+        let token = self.context.credentials.service_token("auth", Some(&user.to_string())).await?;
         Ok(Call { token: Some(token), ..call.clone() })
     }
 }
@@ -76,7 +67,7 @@ impl Context {
 /// A refusal means that there is no such session or account any more.
 fn available<T, R>(reply: Result<T, Failure<R>>) -> Result<Option<T>, Unavailable> {
     match reply {
-        Ok(found) => Ok(Some(found)),
+        Ok(value) => Ok(Some(value)),
         Err(Failure::Unavailable(unavailable)) => Err(unavailable),
         Err(_) => Ok(None),
     }

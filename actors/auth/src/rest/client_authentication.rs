@@ -59,10 +59,7 @@ impl<'a> ApiExtractor<'a> for ClientSecret {
 }
 
 /// The client's authentication with a hashed secret. The group verifies it.
-pub(super) fn authenticate_client(
-    request: &Request,
-    form: &Parameters,
-) -> Result<ClientAuthentication, OAuthError> {
+fn authenticate_client(request: &Request, form: &Parameters) -> Result<ClientAuthentication, OAuthError> {
     let (client_id, secret) = match request.headers().get(header::AUTHORIZATION) {
         Some(value) => {
             if form.get("client_secret").is_some() {
@@ -108,22 +105,30 @@ fn basic(value: &[u8]) -> Option<(String, String)> {
     Some((plain(id)?, plain(secret).unwrap_or_default()))
 }
 
-impl Context {
+/// A request to an endpoint at which clients authenticate.
+pub(super) struct ClientRequest<'a> {
+    pub context: &'a Context,
+    pub request: &'a Request,
+    pub form: Parameters,
+    pub authentication: ClientAuthentication,
+}
+
+impl<'a> ClientRequest<'a> {
+    pub fn new(context: &'a Context, request: &'a Request, form: Parameters) -> Result<Self, OAuthError> {
+        Ok(Self { context, request, authentication: authenticate_client(request, &form)?, form })
+    }
+
     /// Counts a failed client authentication. Beyond the limit of this client at this address, the error is 429. A client
     /// with the right secret is never limited, whatever others have tried with its id.
-    pub(super) async fn client_error(
-        &self,
-        request: &Request,
-        authentication: &ClientAuthentication,
-        error: OAuthError,
-    ) -> OAuthError {
-        if error.error != "invalid_client" {
-            return error;
+    pub async fn count_failure<T>(&self, result: Result<T, OAuthError>) -> Result<T, OAuthError> {
+        if result.as_ref().is_err_and(|error| error.error == "invalid_client") {
+            let address = ClientAddress::of(self.request);
+            let counted = self.context.attempts.client_failed(&self.authentication.client_id, address).await;
+            if let Err(AttemptRefused::TooEarly(secs)) = counted {
+                return Err(OAuthError::rate_limited(secs));
+            }
         }
-        match self.attempts.client_failed(&authentication.client_id, ClientAddress::of(request)).await {
-            Err(AttemptRefused::TooEarly(secs)) => OAuthError::rate_limited(secs),
-            Ok(()) | Err(AttemptRefused::Unavailable(_)) => error,
-        }
+        result
     }
 }
 

@@ -10,7 +10,7 @@ use edge::{
     ApiError, Cursor, Cursors, IfMatch, Instant, Json, Limit, NoContent, Page, Problem, ProblemType, Secret,
     Unchecked, WithETag, problem_types,
 };
-use group::Client;
+use group::{Client, Failure};
 use input::{Code, Faults, Input, List, Text};
 use language::Locale;
 use poem_openapi::{Object, OpenApi, param};
@@ -19,7 +19,7 @@ use wording::Worded;
 
 use super::Tag;
 use crate::limits::{HOTELS_MAX, NAME_CHARS_MAX, REDIRECTS_MAX};
-use crate::uri;
+use crate::{scopes, uri};
 
 /// How long the previous secret stays valid after a rotation unless the request says otherwise: a day (in seconds).
 const OVERLAP_SECS: u32 = 86_400;
@@ -166,12 +166,11 @@ impl Clients {
             (false, _) => grant_types,
         };
         let secret_hash = secret.as_deref().map(client_secret_hash);
-        let scopes = scope.split_ascii_whitespace().map(str::to_owned).collect();
+        let scopes = scopes::parse(&scope);
         let request =
             CreateClient { id: None, name, kind, secret_hash, redirect_uris, scopes, grant_types, hotels };
-        let created = self.client.call(&caller.call(), request).await;
-        let client = ClientBody::from(created.map_err(|failure| edge::api_error(failure, problem))?);
-        Ok(Secret(MadeClient { client_id: client.client_id.clone(), client_secret: secret, client }))
+        let client = self.client.call(&caller.call(), request).await.map_err(failed)?;
+        Ok(with_secret(client, secret))
     }
 
     /// List clients
@@ -193,7 +192,7 @@ impl Clients {
         let call = &caller.call();
         let read = |after: Option<String>| async move {
             let page = self.client.call(call, ListClients { after, limit: Limit::MAX.into() }).await;
-            page.map(|page| (page.clients, page.more)).map_err(|failure| edge::api_error(failure, problem))
+            page.map(|page| (page.clients, page.more)).map_err(failed)
         };
         let matches = |client: &ClientProfile| {
             updated_since
@@ -215,8 +214,8 @@ impl Clients {
         /// The client's id
         client_id: param::Path<String>,
     ) -> Result<WithETag<ClientBody>, ApiError> {
-        let found = self.client.call(&caller.call(), GetClient { client_id: client_id.0 }).await;
-        found.map(with_version).map_err(|failure| edge::api_error(failure, problem))
+        let client = self.client.call(&caller.call(), GetClient { client_id: client_id.0 }).await;
+        client.map(with_version).map_err(failed)
     }
 
     /// Change a client
@@ -237,13 +236,12 @@ impl Clients {
             client_id: client_id.0,
             name: change.sent("name", new.name),
             redirect_uris: change.sent("redirect_uris", new.redirect_uris),
-            scopes: change.sent("scope", new.scope.split_ascii_whitespace().map(str::to_owned).collect()),
+            scopes: change.sent("scope", scopes::parse(&new.scope)),
             grant_types: change.sent("grant_types", new.grant_types),
             hotels: change.sent("hotel_ids", new.hotels),
             expected_version: edge::expected_version(if_match.0.as_ref())?,
         };
-        let changed = self.client.call(&caller.call(), request).await;
-        changed.map(with_version).map_err(|failure| edge::api_error(failure, problem))
+        self.client.call(&caller.call(), request).await.map(with_version).map_err(failed)
     }
 
     /// Rotate a client's secret
@@ -268,9 +266,8 @@ impl Clients {
             overlap_secs: body.0.overlap_seconds,
             expect,
         };
-        let rotated = self.client.call(&caller.call(), request).await;
-        let client = ClientBody::from(rotated.map_err(|failure| edge::api_error(failure, problem))?);
-        Ok(Secret(MadeClient { client_id: client.client_id.clone(), client_secret: Some(secret), client }))
+        let client = self.client.call(&caller.call(), request).await.map_err(failed)?;
+        Ok(with_secret(client, Some(secret)))
     }
 
     /// Revoke a client
@@ -287,8 +284,12 @@ impl Clients {
     ) -> Result<NoContent, ApiError> {
         let expect = edge::expected_version(if_match.0.as_ref())?;
         let revoked = self.client.call(&caller.call(), RevokeClient { client_id: client_id.0, expect }).await;
-        revoked.map(|_| NoContent).map_err(|failure| edge::api_error(failure, problem))
+        revoked.map(|_| NoContent).map_err(failed)
     }
+}
+
+pub(super) fn with_secret(client: ClientProfile, client_secret: Option<String>) -> Secret<MadeClient> {
+    Secret(MadeClient { client_id: client.id.clone(), client_secret, client: client.into() })
 }
 
 fn with_version(client: ClientProfile) -> WithETag<ClientBody> {
@@ -311,6 +312,10 @@ impl From<ClientProfile> for ClientBody {
             previous_secret_expires_at: profile.overlap_until.map(Into::into),
         }
     }
+}
+
+pub(super) fn failed(failure: Failure<Refusal>) -> ApiError {
+    edge::api_error(failure, problem)
 }
 
 /// The problem for a refusal, for operations outside OAuth.

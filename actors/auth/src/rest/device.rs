@@ -2,17 +2,19 @@
 
 use std::sync::Arc;
 
-use contracts::auth::{DecideDeviceAuthorization, GetDeviceAuthorization, PendingDevice, Refusal};
+use contracts::auth::{Auth, DecideDeviceAuthorization, GetDeviceAuthorization, PendingDevice, Refusal};
+use contracts::users::Grants;
 use edge::{ClientAddress, Form, Parameters};
 use group::{Call, Failure};
 use poem::Request;
 use poem::http::StatusCode;
 use poem_openapi::{Object, OpenApi};
+use protocol::Variant;
 use visitor::attempts::AttemptRefused;
 
-use super::pages::{FormData, Page};
+use super::pages::FormData;
 use super::redirect::BrowserResponse;
-use super::sign_in::Asked;
+use super::sign_in::{Asked, Visit};
 use super::{Context, Tag};
 
 /// Without vowels, to avoid words, and without letters that are easily confused (RFC 8628 §6.1).
@@ -52,7 +54,7 @@ impl Device {
     #[oai(path = "/device", method = "get", operation_id = "showDevice")]
     async fn show(&self, request: &Request) -> BrowserResponse {
         let parameters = Parameters::of_query(request);
-        self.code_page(request, parameters.get("user_code").unwrap_or_default(), None)
+        Visit::new(&self.context, request).code_page(parameters.get("user_code").unwrap_or_default(), None)
     }
 
     /// Decide on the device page
@@ -60,179 +62,117 @@ impl Device {
     /// Only the page of the `GET` operation sends this request.
     #[oai(path = "/device", method = "post", operation_id = "decideDevice")]
     async fn decide(&self, request: &Request, form: Form<DeviceDecision>) -> BrowserResponse {
-        let Ok(form) = form.checked() else {
-            return self.malformed(request, "malformed");
-        };
-        if !self.context.is_our_form(request, &form) {
-            return self.malformed(request, "not-our-form");
+        let visit = Visit::new(&self.context, request);
+        let Ok(form) = form.checked() else { return visit.malformed("malformed") };
+        if !visit.is_our_form(&form) {
+            return visit.malformed("not-our-form");
         }
-        let Ok(call) = self.context.call(request).await else { return self.unavailable(request) };
+        let Ok(call) = self.context.call(request).await else { return visit.unavailable() };
         match form.get("decision") {
-            Some("allow") => self.allow(request, &call, &form).await,
-            Some("deny") => self.settle(request, &call, &form, None).await,
-            _ => self.consent_page(request, &call, &form, None).await,
+            Some("allow") => visit.allow_device(&call, &form).await,
+            Some("deny") => visit.settle(&call, &form, None).await,
+            _ => visit.device_page(&call, &form, None).await,
         }
     }
 }
 
-impl Device {
-    async fn allow(&self, request: &Request, call: &Call, form: &Parameters) -> BrowserResponse {
-        let Some(account) = form.get("account") else {
-            return match self.context.sign_in(request, call, form).await {
-                Ok(signed_in) if signed_in.limited => {
-                    self.notice(request, "second-factor", "second-factor-text")
-                }
-                Ok(signed_in) => self.settle(request, call, form, Some(signed_in.grants)).await,
-                Err(asked) => self.consent_page(request, call, form, Some(asked)).await,
-            };
+impl Visit<'_> {
+    async fn allow_device(&self, call: &Call, form: &Parameters) -> BrowserResponse {
+        let grants = match form.get("account") {
+            None => match self.sign_in(call, form).await {
+                Ok(signed_in) if signed_in.limited => return self.needs_second_factor(),
+                Ok(signed_in) => signed_in.grants,
+                Err(asked) => return self.device_page(call, form, Some(asked)).await,
+            },
+            // The user may have signed out, or signed in as somebody else, since the page was shown.
+            Some(account) => match self.browser_user(call).await {
+                Ok(Some(user)) if user.grants.user.to_string() == account => user.grants,
+                Ok(_) => return self.device_page(call, form, Some(self.signed_out())).await,
+                Err(_) => return self.unavailable(),
+            },
         };
-        // The user may have signed out, or signed in as somebody else, since the page was shown.
-        let user = match self.context.browser_user(request, call).await {
-            Ok(user) => user.filter(|user| user.grants.user.to_string() == account),
-            Err(_) => return self.unavailable(request),
-        };
-        let Some(user) = user else {
-            let message = Some(self.context.pages.of(request).text("signed-out"));
-            let asked = Asked { message, ..Asked::default() };
-            return self.consent_page(request, call, form, Some(asked)).await;
-        };
-        self.settle(request, call, form, Some(user.grants)).await
+        self.settle(call, form, Some(grants)).await
     }
 
-    async fn settle(
-        &self,
-        request: &Request,
-        call: &Call,
-        form: &Parameters,
-        approved: Option<contracts::users::Grants>,
-    ) -> BrowserResponse {
-        let is_approved = approved.is_some();
-        let attempt = match self.context.attempts.user_code(ClientAddress::of(request)).await {
-            Ok(attempt) => attempt,
-            Err(refused) => return self.refused(request, &refused),
-        };
-        let user_code_tag = self.tag(form.get("user_code").unwrap_or_default());
-        let decision = DecideDeviceAuthorization { user_code_tag, approved };
-        match self.context.client.call(call, decision).await {
-            Ok(_) => {
-                self.context.attempts.succeeded(attempt).await;
-                self.notice(request, "done", if is_approved { "device-done" } else { "device-denied" })
-            }
-            Err(Failure::Refused(Refusal::InvalidScope)) => {
-                self.notice(request, "device-not-signed-in", "device-permissions")
-            }
-            Err(Failure::Refused(_)) => self.no_such_code(request),
-            Err(_) => self.unavailable(request),
+    async fn settle(&self, call: &Call, form: &Parameters, approved: Option<Grants>) -> BrowserResponse {
+        let message = if approved.is_some() { "device-done" } else { "device-denied" };
+        let decision = |user_code_tag| DecideDeviceAuthorization { user_code_tag, approved };
+        match self.try_code(call, form, decision).await {
+            Ok(()) => self.pages.notice(StatusCode::OK, "done", message),
+            Err(page) => page,
         }
     }
 
-    async fn consent_page(
+    async fn device_page(&self, call: &Call, form: &Parameters, asked: Option<Asked>) -> BrowserResponse {
+        let pending =
+            self.try_code(call, form, |user_code_tag| GetDeviceAuthorization { user_code_tag }).await;
+        let PendingDevice { client_name, scopes } = match pending {
+            Ok(pending) => pending,
+            Err(page) => return page,
+        };
+        let asks_for_password = form.get("decision") == Some("switch") || asked.is_some();
+        let user = if asks_for_password { Ok(None) } else { self.browser_user(call).await };
+        let Ok(user) = user else { return self.unavailable() };
+        let Asked { message, proof, email } = asked.unwrap_or_default();
+        let form = FormData {
+            action: self.action("/oauth/device"),
+            client: Some(self.pages.client(client_name, &scopes, None)),
+            user_code: Some(grouped(&normalize(form.get("user_code").unwrap_or_default()))),
+            user: user.as_ref().map(|user| user.grants.user.to_string()),
+            account: user.map(|user| user.email),
+            proof,
+            email,
+            ..FormData::default()
+        };
+        self.form_page("title-device", message, form, None)
+    }
+
+    /// Sends a request with the tag of the form's user code. The error is the page to show.
+    async fn try_code<M: Variant<Contract = Auth>>(
         &self,
-        request: &Request,
         call: &Call,
         form: &Parameters,
-        asked: Option<Asked>,
-    ) -> BrowserResponse {
+        with_tag: impl FnOnce(String) -> M,
+    ) -> Result<M::Reply, BrowserResponse> {
+        let Context { attempts, user_codes, client, .. } = self.context;
         // User codes are short, so guesses are limited like password guesses, with a counter of their own.
-        let attempt = match self.context.attempts.user_code(ClientAddress::of(request)).await {
-            Ok(attempt) => attempt,
-            Err(refused) => return self.refused(request, &refused),
-        };
-        let typed = form.get("user_code").unwrap_or_default();
-        let pending = GetDeviceAuthorization { user_code_tag: self.tag(typed) };
-        match self.context.client.call(call, pending).await {
-            Ok(PendingDevice { client_name, scopes }) => {
-                self.context.attempts.succeeded(attempt).await;
-                let switch = form.get("decision") == Some("switch");
-                let user = match switch || asked.is_some() {
-                    true => None,
-                    false => match self.context.browser_user(request, call).await {
-                        Ok(user) => user,
-                        Err(_) => return self.unavailable(request),
-                    },
-                };
-                let asked = asked.unwrap_or_default();
-                let (csrf, cookie) = self.context.form_token(request);
-                let pages = self.context.pages.of(request);
-                let form = FormData {
-                    action: self.action(request),
-                    client: Some(pages.client(client_name, &scopes, None)),
-                    request: None,
-                    user_code: Some(grouped(&normalize(typed))),
-                    user: user.as_ref().map(|user| user.grants.user.to_string()),
-                    account: user.map(|user| user.email),
-                    csrf,
-                    proof: asked.proof,
-                    email: asked.email,
-                };
-                let page = Page {
-                    title: pages.text("title-device"),
-                    is_error: asked.message.is_some(),
-                    message: asked.message,
-                    form: Some(form),
-                };
-                pages.render(StatusCode::OK, &page, None, cookie)
+        let attempt = attempts.user_code(ClientAddress::of(self.request)).await;
+        let attempt = attempt.map_err(|refused| self.refused(&refused))?;
+        let tag = user_codes.tag(&[&normalize(form.get("user_code").unwrap_or_default())]);
+        let reply = client.call(call, with_tag(tag)).await.map_err(|failure| match failure {
+            Failure::Refused(Refusal::InvalidScope) => {
+                self.pages.notice(StatusCode::OK, "device-not-signed-in", "device-permissions")
             }
-            Err(Failure::Refused(_)) => self.no_such_code(request),
-            Err(_) => self.unavailable(request),
-        }
+            Failure::Refused(_) => self.code_page("", Some(self.pages.text("no-such-code"))),
+            _ => self.unavailable(),
+        })?;
+        attempts.succeeded(attempt).await;
+        Ok(reply)
     }
 
-    fn no_such_code(&self, request: &Request) -> BrowserResponse {
-        self.code_page(request, "", Some(self.context.pages.of(request).text("no-such-code")))
-    }
-
-    fn refused(&self, request: &Request, refused: &AttemptRefused) -> BrowserResponse {
+    fn refused(&self, refused: &AttemptRefused) -> BrowserResponse {
         match refused {
             AttemptRefused::TooEarly(secs) => {
-                let pages = self.context.pages.of(request);
-                let message = pages.text_with("too-many-codes", &[("time", pages.wait(*secs))]);
-                self.code_page(request, "", Some(message))
+                let message = self.pages.text_with("too-many-codes", &[("time", self.pages.wait(*secs))]);
+                self.code_page("", Some(message))
             }
-            AttemptRefused::Unavailable(_) => self.unavailable(request),
+            AttemptRefused::Unavailable(_) => self.unavailable(),
         }
     }
 
     /// The page for a request that is no form of ours. `why` is the key of a text.
-    fn malformed(&self, request: &Request, why: &str) -> BrowserResponse {
-        let mut response = self.code_page(request, "", Some(self.context.pages.of(request).text(why)));
+    fn malformed(&self, why: &str) -> BrowserResponse {
+        let mut response = self.code_page("", Some(self.pages.text(why)));
         if let BrowserResponse::Page { status, .. } = &mut response {
             *status = StatusCode::BAD_REQUEST;
         }
         response
     }
 
-    fn code_page(&self, request: &Request, typed: &str, message: Option<String>) -> BrowserResponse {
-        let (csrf, cookie) = self.context.form_token(request);
-        let pages = self.context.pages.of(request);
-        let short: String = typed.chars().take(20).collect();
-        let form =
-            FormData { action: self.action(request), user_code: Some(short), csrf, ..FormData::default() };
-        let page = Page {
-            title: pages.text("title-device"),
-            is_error: message.is_some(),
-            message,
-            form: Some(form),
-        };
-        pages.render(StatusCode::OK, &page, None, cookie)
-    }
-
-    /// A page without a form. `title` and `message` are keys of texts.
-    fn notice(&self, request: &Request, title: &str, message: &str) -> BrowserResponse {
-        self.context.pages.of(request).notice(StatusCode::OK, title, message)
-    }
-
-    fn unavailable(&self, request: &Request) -> BrowserResponse {
-        let pages = self.context.pages.of(request);
-        pages.notice(StatusCode::SERVICE_UNAVAILABLE, "try-again", "unavailable")
-    }
-
-    fn action(&self, request: &Request) -> String {
-        self.context.pages.of(request).action(format!("{}/oauth/device", self.context.public_url))
-    }
-
-    fn tag(&self, typed: &str) -> String {
-        self.context.user_codes.tag(&[&normalize(typed)])
+    fn code_page(&self, typed: &str, message: Option<String>) -> BrowserResponse {
+        let user_code = Some(typed.chars().take(20).collect());
+        let form = FormData { action: self.action("/oauth/device"), user_code, ..FormData::default() };
+        self.form_page("title-device", message, form, None)
     }
 }
 

@@ -12,9 +12,10 @@ use poem::{IntoResponse, Request, Response};
 use poem_openapi::registry::{MetaResponses, Registry};
 use poem_openapi::types::{ToJSON, Type};
 use poem_openapi::{ApiResponse, Object, OpenApi};
+use strum::VariantNames;
 
 use super::authorization_response::ResponseMode;
-use super::clients::problem;
+use super::clients::failed;
 use super::{Context, Tag, token};
 
 pub(super) struct Discovery {
@@ -206,8 +207,7 @@ impl Discovery {
     #[oai(path = "/oauth/keys", method = "get", operation_id = "listPublicKeys")]
     async fn keys(&self, request: &Request) -> Result<Cacheable<PublicKeys>, ApiError> {
         let call = edge::Caller::with_token(request, None).call();
-        let keys = self.context.client.call(&call, ListKeys).await;
-        let keys = keys.map_err(|failure| edge::api_error(failure, problem))?;
+        let keys = self.context.client.call(&call, ListKeys).await.map_err(failed)?;
         Ok(Cacheable(PublicKeys {
             keys: keys.into_iter().map(PublicKey::from).collect(),
             token_format: "v4.public".to_owned(),
@@ -223,8 +223,7 @@ impl Discovery {
     #[oai(path = "/oauth/jwks", method = "get", operation_id = "listJsonWebKeys")]
     async fn json_web_keys(&self, request: &Request) -> Result<Cacheable<JsonWebKeySet>, ApiError> {
         let call = edge::Caller::with_token(request, None).call();
-        let keys = self.context.client.call(&call, ListIdTokenKeys).await;
-        let keys = keys.map_err(|failure| edge::api_error(failure, problem))?;
+        let keys = self.context.client.call(&call, ListIdTokenKeys).await.map_err(failed)?;
         Ok(Cacheable(JsonWebKeySet { keys: keys.into_iter().filter_map(json_web_key).collect() }))
     }
 }
@@ -247,7 +246,7 @@ impl Discovery {
             userinfo_endpoint: at("/oauth/userinfo"),
             service_documentation: at("/docs"),
             response_types_supported: list(&["code"]),
-            response_modes_supported: list(&ResponseMode::NAMES),
+            response_modes_supported: list(ResponseMode::VARIANTS),
             grant_types_supported: list(&[
                 "authorization_code",
                 "refresh_token",

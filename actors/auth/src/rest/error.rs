@@ -4,12 +4,12 @@ use contracts::auth::Refusal;
 use group::{Failure, Unavailable};
 use poem::http::{StatusCode, header};
 use poem::{IntoResponse, Response};
-use poem_openapi::registry::{
-    MetaHeader, MetaMediaType, MetaResponse, MetaResponses, MetaSchema, MetaSchemaRef, Registry,
-};
+use poem_openapi::registry::{MetaMediaType, MetaResponse, MetaResponses, MetaSchema, Registry};
 use poem_openapi::types::Type;
 use poem_openapi::{ApiResponse, Object};
 use visitor::attempts::AttemptRefused;
+
+use super::responses::{header_meta, status_meta};
 
 /// An OAuth error response.
 #[derive(Debug, Clone, PartialEq, Eq, Object)]
@@ -95,26 +95,9 @@ impl From<Refusal> for OAuthError {
             Refusal::InvalidScope => Self::new("invalid_scope", description),
             Refusal::AccessDenied => Self::new("access_denied", description),
             Refusal::ExpiredToken => Self::new("expired_token", description),
-            Refusal::InvalidRedirect => Self::invalid_request(description),
-            Refusal::Invalid(_) => Self::invalid_request(description),
             Refusal::NoKey => Self::unavailable(1),
-            // The OAuth endpoints send no command or query that causes these refusals.
-            Refusal::ClientExists
-            | Refusal::ClientRevoked
-            | Refusal::NoSecret
-            | Refusal::OwnClient
-            | Refusal::LastOperator
-            | Refusal::NotYourHotel
-            | Refusal::MissingScope { .. }
-            | Refusal::TooManyClients
-            | Refusal::ClientChanged
-            | Refusal::NotAUser
-            | Refusal::TooManyAttempts(_)
-            | Refusal::NoSuchClient
-            | Refusal::NoSuchDevice
-            | Refusal::NoSuchKey
-            | Refusal::LastKey
-            | Refusal::NoSuchService => Self::invalid_request(description),
+            // Of the others, the OAuth endpoints cause only `InvalidRedirect` and `Invalid`.
+            _ => Self::invalid_request(description),
         }
     }
 }
@@ -166,13 +149,7 @@ impl From<OAuthError> for poem::Error {
 
 impl ApiResponse for OAuthError {
     fn meta() -> MetaResponses {
-        let header = |name: &str, description: &str, kind| MetaHeader {
-            name: name.to_owned(),
-            description: Some(description.to_owned()),
-            required: true,
-            deprecated: false,
-            schema: MetaSchemaRef::Inline(Box::new(MetaSchema::new(kind))),
-        };
+        let header = |name, description, kind| header_meta(name, description, true, MetaSchema::new(kind));
         let documented = [
             (400, "The request is malformed, or the grant is invalid, expired or not allowed", Vec::new()),
             (401, "Client authentication failed", vec![header("WWW-Authenticate", "Basic", "string")]),
@@ -180,15 +157,10 @@ impl ApiResponse for OAuthError {
             (500, "Internal error", Vec::new()),
             (503, "Temporarily unavailable", vec![header("Retry-After", "Seconds to wait", "integer")]),
         ];
+        let json = || MetaMediaType { content_type: "application/json", schema: OAuthProblem::schema_ref() };
         let responses = documented.into_iter().map(|(status, description, headers)| MetaResponse {
-            description,
-            status: Some(status),
-            status_range: None,
-            content: vec![MetaMediaType {
-                content_type: "application/json",
-                schema: OAuthProblem::schema_ref(),
-            }],
-            headers,
+            content: vec![json()],
+            ..status_meta(status, description, headers)
         });
         MetaResponses { responses: responses.collect() }
     }

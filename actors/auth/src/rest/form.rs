@@ -14,7 +14,7 @@ pub(super) fn required<'a>(parameters: &'a Parameters, name: &str) -> Result<&'a
 
 /// The requested scopes.
 pub(super) fn scopes(parameters: &Parameters) -> Vec<String> {
-    parameters.get("scope").unwrap_or_default().split_ascii_whitespace().map(str::to_owned).collect()
+    crate::scopes::parse(parameters.get("scope").unwrap_or_default())
 }
 
 /// For clients that want a token for another server.

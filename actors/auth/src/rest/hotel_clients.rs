@@ -12,7 +12,7 @@ use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query};
 
 use super::Tag;
-use super::clients::{ClientBody, MadeClient, problem};
+use super::clients::{ClientBody, MadeClient, failed, with_secret};
 
 pub(super) struct HotelClients {
     pub client: Client,
@@ -53,15 +53,10 @@ impl HotelClients {
     ) -> Result<Secret<MadeClient>, ApiError> {
         let call = caller.call();
         let hotel = hotel_in_path(&self.client, &call, hotel).await?;
-        let scopes = new.0.scope.split_ascii_whitespace().map(str::to_owned).collect();
-        let new = NewHotelClient { name: new.0.name, scopes };
+        let new = NewHotelClient { name: new.0.name, scopes: crate::scopes::parse(&new.0.scope) };
         let created = use_cases::clients::create(&self.client, &call, hotel, new).await;
-        let (client, secret) = created.map_err(|failure| edge::api_error(failure, problem))?;
-        Ok(Secret(MadeClient {
-            client_id: client.id.clone(),
-            client_secret: Some(secret),
-            client: client.into(),
-        }))
+        let (client, secret) = created.map_err(failed)?;
+        Ok(with_secret(client, Some(secret)))
     }
 
     /// List the clients of a hotel
@@ -76,11 +71,9 @@ impl HotelClients {
         limit: Query<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<ClientBody>>, ApiError> {
-        let found = self.client.call(&caller.call(), ListHotelClients { hotel }).await;
-        let found = found.map_err(|failure| edge::api_error(failure, problem))?;
-        Ok(Json(
-            paging.page(&self.cursors, limit.0, found, |client| client.id.clone())?.map(ClientBody::from),
-        ))
+        let clients = self.client.call(&caller.call(), ListHotelClients { hotel }).await.map_err(failed)?;
+        let page = paging.page(&self.cursors, limit.0, clients, |client| client.id.clone())?;
+        Ok(Json(page.map(ClientBody::from)))
     }
 
     /// Take over a client of a hotel
@@ -99,8 +92,7 @@ impl HotelClients {
         client_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
         let request = contracts::auth::TakeOverHotelClient { hotel, client_id: client_id.0 };
-        let taken = self.client.call(&caller.call(), request).await;
-        taken.map(|_| NoContent).map_err(|failure| edge::api_error(failure, problem))
+        self.client.call(&caller.call(), request).await.map(|_| NoContent).map_err(failed)
     }
 
     /// Revoke a client of a hotel
@@ -119,7 +111,6 @@ impl HotelClients {
         client_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
         let request = RevokeHotelClient { hotel, client_id: client_id.0 };
-        let revoked = self.client.call(&caller.call(), request).await;
-        revoked.map(|_| NoContent).map_err(|failure| edge::api_error(failure, problem))
+        self.client.call(&caller.call(), request).await.map(|_| NoContent).map_err(failed)
     }
 }

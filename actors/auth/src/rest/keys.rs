@@ -10,7 +10,7 @@ use poem_openapi::{Enum, Object, OpenApi, param};
 use protocol::Timestamp;
 
 use super::Tag;
-use super::clients::problem;
+use super::clients::failed;
 
 /// How long a rotation waits for the new keys, which a leader generates.
 const GENERATED_WITHIN: Duration = Duration::from_secs(3);
@@ -74,10 +74,7 @@ impl Keys {
     ) -> Result<Json<Page<SigningKeyBody>>, ApiError> {
         // The list of public keys needs no token, so the scope is checked with a list that needs it.
         let authorized = contracts::auth::ListClients { after: None, limit: 1 };
-        self.client
-            .call(&caller.call(), authorized)
-            .await
-            .map_err(|failure| edge::api_error(failure, problem))?;
+        self.client.call(&caller.call(), authorized).await.map_err(failed)?;
         let keys = body(self.keys(&caller.call()).await?);
         paging.page(&self.cursors, limit.0, keys, |key| key.id.clone()).map(Json)
     }
@@ -93,7 +90,7 @@ impl Keys {
         #[oai(scope = "scope::CLUSTER_MANAGE")] caller: SignedIn,
     ) -> Result<Json<Page<SigningKeyBody>>, ApiError> {
         let call = caller.call();
-        self.client.call(&call, RotateKeys).await.map_err(|failure| edge::api_error(failure, problem))?;
+        self.client.call(&call, RotateKeys).await.map_err(failed)?;
         let deadline = tokio::time::Instant::now() + GENERATED_WITHIN;
         loop {
             let keys = self.keys(&call).await?;
@@ -122,13 +119,12 @@ impl Keys {
         key_id: param::Path<String>,
     ) -> Result<NoContent, ApiError> {
         let withdrawn = self.client.call(&caller.call(), WithdrawKey { id: key_id.0 }).await;
-        withdrawn.map(|()| NoContent).map_err(|failure| edge::api_error(failure, problem))
+        withdrawn.map(|()| NoContent).map_err(failed)
     }
 }
 
 impl Keys {
     async fn keys(&self, call: &Call) -> Result<Vec<(Purpose, PublishedKey)>, ApiError> {
-        let failed = |failure| edge::api_error(failure, problem);
         let of_access_tokens = self.client.call(call, ListKeys).await.map_err(failed)?;
         let of_id_tokens = self.client.call(call, ListIdTokenKeys).await.map_err(failed)?;
         let of_access_tokens = of_access_tokens.into_iter().map(|key| (Purpose::AccessToken, key));

@@ -25,17 +25,14 @@ mod user_info;
 use std::sync::Arc;
 
 use ::token::{ClusterKey, MacKey, Seal};
-use contracts::auth::{Refusal, access_token_id};
 use edge::Cursors;
 use edge::csrf::Csrf;
-use group::{Call, Client, Credentials, Failure};
+use group::{Call, Client, Credentials, Unavailable};
 use poem_openapi::{OpenApi, Tags};
 use visitor::attempts::AttemptLimits;
 use visitor::sign_in::SignIns;
 
 pub use clients::PROBLEMS;
-
-use crate::credentials::half;
 
 #[derive(Tags)]
 enum Tag {
@@ -120,13 +117,8 @@ pub fn api(dependencies: Dependencies) -> impl OpenApi + use<> {
 
 impl Context {
     /// A call as `svc:auth`, with the id and deadline of the request.
-    async fn call(&self, request: &poem::Request) -> Result<Call, Failure<Refusal>> {
+    async fn call(&self, request: &poem::Request) -> Result<Call, Unavailable> {
         let token = self.credentials.service_token("auth", None).await?;
         Ok(edge::Caller::with_token(request, Some(token)).call())
     }
-}
-
-/// A random access token id.
-fn fresh_token_id() -> String {
-    access_token_id(u128::from_be_bytes(half(::token::random_bytes())))
 }

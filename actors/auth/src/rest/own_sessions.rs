@@ -73,11 +73,8 @@ impl Sessions {
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<SessionBody>>, ApiError> {
         let sessions = self.sessions(&caller).await?;
-        Ok(Json(
-            paging
-                .page(&self.cursors, limit.0, sessions, |session| session.id.clone())?
-                .map(SessionBody::from),
-        ))
+        let page = paging.page(&self.cursors, limit.0, sessions, |session| session.id.clone())?;
+        Ok(Json(page.map(SessionBody::from)))
     }
 
     /// Sign out everywhere

@@ -11,6 +11,7 @@ use poem::Request;
 use poem::http::{StatusCode, header};
 use render::Renderer;
 use serde::Serialize;
+use serde_json::json;
 
 use super::redirect::{BrowserResponse, Sources};
 
@@ -34,7 +35,8 @@ impl Pages {
     pub fn new() -> Self {
         let renderer = |language: Language| {
             let renderer = Renderer::builtin(&TEMPLATES).expect("the templates of this crate compile");
-            renderer.with_messages(&MESSAGES, language.into())
+            let renderer = renderer.with_messages(&MESSAGES, language.into());
+            renderer.with_global("language", language.code()).with_global("direction", language.direction())
         };
         Self(Language::ALL.into_iter().map(renderer).collect())
     }
@@ -84,11 +86,6 @@ impl LocalPages<'_> {
         self.text_with(key, &[("count", count.into())]).into()
     }
 
-    /// The language's code and direction, for the root element.
-    pub fn language(&self) -> (&'static str, &'static str) {
-        (self.locale.language.code(), self.locale.language.direction())
-    }
-
     /// The address to which a form is sent, which answers in the same language.
     pub fn action(&self, address: String) -> String {
         match self.asked_for {
@@ -105,9 +102,7 @@ impl LocalPages<'_> {
         form_action: Option<String>,
         cookie: Option<String>,
     ) -> BrowserResponse {
-        let (language, direction) = self.language();
-        let data = PageData { page, language, direction };
-        match self.page_of("consent.html", &data, Sources { form_action, script: None }) {
+        match self.page_of("consent.html", &json!({ "page": page }), Sources { form_action, script: None }) {
             // A template that failed has a status of its own.
             BrowserResponse::Page { status: StatusCode::OK, html, sources, .. } => {
                 BrowserResponse::Page { status, html, sources, cookie }
@@ -202,13 +197,6 @@ pub(super) struct ClientView {
     pub destination: Option<String>,
     /// Nobody has checked the name.
     pub is_registered_by_itself: bool,
-}
-
-#[derive(Serialize)]
-struct PageData<'a> {
-    page: &'a Page,
-    language: &'static str,
-    direction: &'static str,
 }
 
 #[cfg(test)]

@@ -4,8 +4,10 @@ use poem::http::{StatusCode, header};
 use poem::{IntoResponse, Response};
 use poem_openapi::ApiResponse;
 use poem_openapi::registry::{
-    MetaHeader, MetaMediaType, MetaResponse, MetaResponses, MetaSchema, MetaSchemaRef, Registry,
+    MetaMediaType, MetaResponse, MetaResponses, MetaSchema, MetaSchemaRef, Registry,
 };
+
+use super::responses::{header_meta, status_meta};
 
 /// A response to a browser.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -37,16 +39,13 @@ pub struct Sources {
 
 /// A redirect URI with parameters added to its query (RFC 6749 §4.1.2).
 pub(super) fn with_parameters(uri: &str, parameters: &[(&str, &str)]) -> String {
-    let mut query = form_urlencoded::Serializer::new(String::new());
-    for (name, value) in parameters {
-        query.append_pair(name, value);
-    }
+    let query = form_urlencoded::Serializer::new(String::new()).extend_pairs(parameters).finish();
     let joint = match uri.find('?') {
         None => "?",
         Some(at) if at + 1 == uri.len() || uri.ends_with('&') => "",
         Some(_) => "&",
     };
-    format!("{uri}{joint}{}", query.finish())
+    format!("{uri}{joint}{query}")
 }
 
 /// The CSP source that permits a redirect of a form to `uri`.
@@ -100,28 +99,15 @@ impl ApiResponse for BrowserResponse {
     fn meta() -> MetaResponses {
         let html = MetaSchema { description: Some("An HTML page."), ..MetaSchema::new("string") };
         let text = || MetaSchemaRef::Inline(Box::new(html.clone()));
-        let header = |name: &str, description: &str, required| MetaHeader {
-            name: name.to_owned(),
-            description: Some(description.to_owned()),
-            required,
-            deprecated: false,
-            schema: text(),
-        };
+        let cookie =
+            || header_meta("Set-Cookie", "Binds the page's form to the browser", false, html.clone());
         let page = |status, description| MetaResponse {
-            description,
-            status: Some(status),
-            status_range: None,
             content: vec![MetaMediaType { content_type: "text/html", schema: text() }],
-            headers: vec![header("Set-Cookie", "Binds the page's form to the browser", false)],
+            ..status_meta(status, description, vec![cookie()])
         };
-        let location = "The client's redirect URI, with `code`, `state` and `iss`, or with `error`";
-        let redirect = |status| MetaResponse {
-            description: "A redirect to the client",
-            status: Some(status),
-            status_range: None,
-            content: Vec::new(),
-            headers: vec![header("Location", location, true)],
-        };
+        let uri = "The client's redirect URI, with `code`, `state` and `iss`, or with `error`";
+        let location = || header_meta("Location", uri, true, html.clone());
+        let redirect = |status| status_meta(status, "A redirect to the client", vec![location()]);
         MetaResponses {
             responses: vec![
                 page(200, "An HTML page"),

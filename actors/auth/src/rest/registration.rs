@@ -86,7 +86,7 @@ impl Registration {
     }
 
     /// The valid registration that a client id contains.
-    pub fn of(client_id: &str) -> Option<Self> {
+    pub fn from_client_id(client_id: &str) -> Option<Self> {
         let content = BASE64URL_NOPAD.decode(client_id.strip_prefix(PREFIX)?.as_bytes()).ok()?;
         let (name, redirect_uris) = serde_json::from_slice(&content).ok()?;
         let registration = Self { name, redirect_uris };
@@ -94,15 +94,14 @@ impl Registration {
     }
 
     fn check(&self) -> Result<(), OAuthError> {
-        let invalid = |why: &InvalidField| match why {
+        create_client::check(&self.to_create()).map_err(|why| match why {
             InvalidField::Redirect { .. }
             | InvalidField::TooManyRedirects { .. }
             | InvalidField::NoRedirects => {
                 OAuthError::new("invalid_redirect_uri", format!("`redirect_uris`: {why}."))
             }
             _ => OAuthError::new("invalid_client_metadata", format!("`client_name`: {why}.")),
-        };
-        create_client::check(&self.to_create()).map_err(|why| invalid(&why))?;
+        })?;
         // Any app on a device can have a scheme of its own, and nobody has checked who this one is.
         if !self.redirect_uris.iter().all(|uri| uri.starts_with("https:") || uri.starts_with("http:")) {
             let why = "`redirect_uris`: must use https, or http with a loopback address.";
@@ -160,7 +159,7 @@ impl Registration {
 
 /// The id under which a client is stored, by the id that it sends.
 pub(super) fn stored_id(client_id: String) -> String {
-    Registration::of(&client_id).map_or(client_id, |registration| registration.stored_id())
+    Registration::from_client_id(&client_id).map_or(client_id, |registration| registration.stored_id())
 }
 
 /// Whether a stored client registered itself.
@@ -178,11 +177,11 @@ impl Context {
         call: &Call,
         client_id: &str,
     ) -> Result<ClientProfile, Failure<Refusal>> {
-        let registration = Registration::of(client_id);
+        let registration = Registration::from_client_id(client_id);
         let id = registration.as_ref().map_or_else(|| client_id.to_owned(), Registration::stored_id);
         match (self.client.call(call, GetClient { client_id: id }).await, registration) {
             (Err(Failure::Refused(Refusal::NoSuchClient)), Some(registration)) => Ok(registration.profile()),
-            (found, _) => found,
+            (stored, _) => stored,
         }
     }
 
@@ -196,10 +195,10 @@ impl Context {
         call: &Call,
         client_id: &str,
     ) -> Result<(), OAuthError> {
-        let Some(registration) = Registration::of(client_id) else { return Ok(()) };
+        let Some(registration) = Registration::from_client_id(client_id) else { return Ok(()) };
         match self.client.call(call, GetClient { client_id: registration.stored_id() }).await {
             Err(Failure::Refused(Refusal::NoSuchClient)) => {}
-            found => return Ok(found.map(drop)?),
+            stored => return Ok(stored.map(drop)?),
         }
         self.attempts.registration(ClientAddress::of(request)).await?;
         match self.client.call(call, registration.to_create()).await {
@@ -294,7 +293,7 @@ mod tests {
         let one =
             registration(Some(" Planner "), &["https://app.example/cb", "http://127.0.0.1/cb"]).unwrap();
         assert_eq!(one.name, "Planner");
-        assert_eq!(Registration::of(&one.client_id()), Some(one.clone()));
+        assert_eq!(Registration::from_client_id(&one.client_id()), Some(one.clone()));
         assert_eq!(stored_id(one.client_id()), one.profile().id);
         assert_eq!(stored_id("cli_1".to_owned()), "cli_1");
         let other = registration(Some("Planner"), &["https://app.example/cb"]).unwrap();
@@ -325,6 +324,6 @@ mod tests {
         }
         // A forged id is checked like a registration.
         let forged = Registration { name: "x".into(), redirect_uris: vec!["com.example.app:/cb".into()] };
-        assert_eq!(Registration::of(&forged.client_id()), None);
+        assert_eq!(Registration::from_client_id(&forged.client_id()), None);
     }
 }

@@ -2,7 +2,7 @@
 
 use poem::http::header;
 use poem::{IntoResponse, Response};
-use poem_openapi::registry::{MetaResponse, MetaResponses, Registry};
+use poem_openapi::registry::{MetaHeader, MetaResponse, MetaResponses, MetaSchema, MetaSchemaRef, Registry};
 use poem_openapi::{ApiResponse, Object};
 
 /// An access token response (RFC 6749 §5.1).
@@ -81,16 +81,21 @@ impl IntoResponse for Revoked {
 
 impl ApiResponse for Revoked {
     fn meta() -> MetaResponses {
-        let description = "The token is revoked, or was never valid";
-        let response = MetaResponse {
-            description,
-            status: Some(200),
-            status_range: None,
-            content: Vec::new(),
-            headers: Vec::new(),
-        };
+        let response = status_meta(200, "The token is revoked, or was never valid", Vec::new());
         MetaResponses { responses: vec![response] }
     }
 
     fn register(_registry: &mut Registry) {}
+}
+
+/// Documents a response without a body.
+pub(super) fn status_meta(status: u16, description: &'static str, headers: Vec<MetaHeader>) -> MetaResponse {
+    MetaResponse { description, status: Some(status), status_range: None, content: Vec::new(), headers }
+}
+
+/// Documents a header of a response.
+pub(super) fn header_meta(name: &str, description: &str, required: bool, schema: MetaSchema) -> MetaHeader {
+    let description = Some(description.to_owned());
+    let schema = MetaSchemaRef::Inline(Box::new(schema));
+    MetaHeader { name: name.to_owned(), description, required, deprecated: false, schema }
 }

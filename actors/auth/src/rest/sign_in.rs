@@ -1,15 +1,16 @@
-//! Sign-in with a password and a code on the consent pages, and the form tokens of these pages.
+//! The steps that the consent pages for apps and devices share: sign-in with a password and a code, and form tokens.
 
 use edge::csrf::is_cross_site;
 use edge::{ClientAddress, Parameters};
 use group::Call;
 use poem::Request;
-use poem::http::header;
+use poem::http::{StatusCode, header};
 use visitor::browser_session::prefix;
 use visitor::sign_in::{PasswordStep, SignInError, SignedIn};
 
 use super::Context;
-use super::pages::LocalPages;
+use super::pages::{FormData, LocalPages, Page};
+use super::redirect::BrowserResponse;
 
 /// The session cookie that binds a form to a browser: a random value.
 const COOKIE: &str = "auberge_form";
@@ -35,58 +36,94 @@ pub(super) struct Asked {
     pub email: String,
 }
 
-impl Context {
+/// A browser's request for a consent page.
+pub(super) struct Visit<'a> {
+    pub context: &'a Context,
+    pub request: &'a Request,
+    /// In the language of the request.
+    pub pages: LocalPages<'a>,
+}
+
+impl<'a> Visit<'a> {
+    pub fn new(context: &'a Context, request: &'a Request) -> Self {
+        Self { context, request, pages: context.pages.of(request) }
+    }
+
     /// Signs in with the password or the code in a form. The error is the form's next step.
-    pub(super) async fn sign_in(
-        &self,
-        request: &Request,
-        call: &Call,
-        form: &Parameters,
-    ) -> Result<SignedIn, Asked> {
+    pub async fn sign_in(&self, call: &Call, form: &Parameters) -> Result<SignedIn, Asked> {
+        let Self { context, request, pages } = self;
         let field = |name| form.get(name).unwrap_or_default();
-        let pages = self.pages.of(request);
         let email = field("email").to_owned();
         if let Some(proof) = form.get("proof") {
-            return self.sign_ins.code(call, proof, field("code")).await.map_err(|error| {
+            return context.sign_ins.code(call, proof, field("code")).await.map_err(|error| {
                 let again = matches!(error, SignInError::Expired);
                 let proof = (!again).then(|| proof.to_owned());
-                Asked { message: Some(message(&pages, &error)), proof, email }
+                Asked { message: Some(message(pages, &error)), proof, email }
             });
         }
         let address = ClientAddress::of(request);
-        match self.sign_ins.password(call, &email, field("password"), address).await {
+        match context.sign_ins.password(call, &email, field("password"), address).await {
             Ok(PasswordStep::Complete(signed_in)) => Ok(signed_in),
             Ok(PasswordStep::CodeNeeded(proof)) => Err(Asked { message: None, proof: Some(proof), email }),
-            Err(error) => Err(Asked { message: Some(message(&pages, &error)), proof: None, email }),
+            Err(error) => Err(Asked { message: Some(message(pages, &error)), proof: None, email }),
         }
+    }
+
+    /// The next step of a form whose user is no longer signed in.
+    pub fn signed_out(&self) -> Asked {
+        Asked { message: Some(self.pages.text("signed-out")), ..Asked::default() }
+    }
+
+    /// A page with a form, which gets its token here. `title` is the key of a text, and `form_action` is a further source to which the
+    /// form can be redirected.
+    pub fn form_page(
+        &self,
+        title: &str,
+        message: Option<String>,
+        form: FormData,
+        form_action: Option<String>,
+    ) -> BrowserResponse {
+        let (csrf, cookie) = self.form_token();
+        let form = Some(FormData { csrf, ..form });
+        let page = Page { title: self.pages.text(title), is_error: message.is_some(), message, form };
+        self.pages.render(StatusCode::OK, &page, form_action, cookie)
+    }
+
+    /// The address to which a form is sent.
+    pub fn action(&self, path: &str) -> String {
+        self.pages.action(format!("{}{path}", self.context.public_url))
+    }
+
+    pub fn needs_second_factor(&self) -> BrowserResponse {
+        self.pages.notice(StatusCode::OK, "second-factor", "second-factor-text")
+    }
+
+    pub fn unavailable(&self) -> BrowserResponse {
+        self.pages.notice(StatusCode::SERVICE_UNAVAILABLE, "try-again", "unavailable")
     }
 
     /// A form token, and the cookie to set if the browser does not have one.
-    pub(super) fn form_token(&self, request: &Request) -> (String, Option<String>) {
-        match form_cookie(request, self.is_secure()) {
-            Some(session) => (self.csrf.token(session), None),
-            None => {
-                let session = ::token::random_secret("");
-                // `Lax`, because the cookie must be sent when a client's site redirects the browser here; otherwise a
-                // second tab would replace the cookie. The form token protects against other sites.
-                let (prefix, secure) =
-                    (prefix(self.is_secure()), if self.is_secure() { "; Secure" } else { "" });
-                let cookie = format!("{prefix}{COOKIE}={session}; Path=/; HttpOnly; SameSite=Lax{secure}");
-                (self.csrf.token(&session), Some(cookie))
-            }
+    fn form_token(&self) -> (String, Option<String>) {
+        if let Some(session) = form_cookie(self.request, self.is_secure()) {
+            return (self.context.csrf.token(session), None);
         }
+        let session = ::token::random_secret("");
+        // `Lax`, because the cookie must be sent when a client's site redirects the browser here; otherwise a
+        // second tab would replace the cookie. The form token protects against other sites.
+        let (prefix, secure) = (prefix(self.is_secure()), if self.is_secure() { "; Secure" } else { "" });
+        let cookie = format!("{prefix}{COOKIE}={session}; Path=/; HttpOnly; SameSite=Lax{secure}");
+        (self.context.csrf.token(&session), Some(cookie))
     }
 
-    pub(super) fn is_secure(&self) -> bool {
-        self.public_url.starts_with("https:")
+    pub fn is_secure(&self) -> bool {
+        self.context.public_url.starts_with("https:")
     }
 
     /// Whether a form was rendered for this browser.
-    pub(super) fn is_our_form(&self, request: &Request, form: &Parameters) -> bool {
-        let session = form_cookie(request, self.is_secure());
-        let held =
-            session.zip(form.get("csrf")).is_some_and(|(session, token)| self.csrf.verify(session, token));
-        held && !is_cross_site(request, &self.public_url)
+    pub fn is_our_form(&self, form: &Parameters) -> bool {
+        let sent = form_cookie(self.request, self.is_secure()).zip(form.get("csrf"));
+        sent.is_some_and(|(session, token)| self.context.csrf.verify(session, token))
+            && !is_cross_site(self.request, &self.context.public_url)
     }
 }
 

@@ -4,26 +4,27 @@ use std::sync::Arc;
 
 use ::token::{AUDIENCE, random_bytes, random_secret};
 use contracts::auth::{
-    AuthorizationPending, BearerToken, ClientAuthentication, DevicePollReply, ExchangeCode, GetClient,
-    GrantType, IntrospectAccessToken, IntrospectRefreshToken, Introspection, IssueClientToken, IssueIdToken,
+    AuthorizationPending, BearerToken, DevicePollReply, ExchangeCode, GetClient, GrantType,
+    IntrospectAccessToken, IntrospectRefreshToken, Introspection, IssueClientToken, IssueIdToken,
     IssueSessionToken, IssuedToken, PollDeviceAuthorization, RefreshSession, RevokeAccessToken,
     RevokeRefreshToken, SessionGrant, StartDeviceAuthorization, TokenExchangeReply, code_hash, device_hash,
     refresh_hash,
 };
 use contracts::scope;
 use data_encoding::BASE64URL_NOPAD;
-use edge::{ClientAddress, Form, NoStore, Parameters};
+use edge::{ClientAddress, Form, NoStore};
 use group::Call;
 use poem::Request;
 use poem_openapi::{Object, OpenApi};
 use sha2::{Digest, Sha256};
 
-use super::client_authentication::{ClientSecret, authenticate_client};
+use super::client_authentication::{ClientRequest, ClientSecret};
 use super::code::SignInFacts;
 use super::error::OAuthError;
 use super::form::{self, required};
 use super::responses::{DeviceAuthorizationResponse, IntrospectionResponse, Revoked, TokenResponse};
-use super::{Context, Tag, code, device, fresh_token_id};
+use super::{Context, Tag, code, device};
+use crate::credentials::fresh_token_id;
 
 /// The grant type of devices (RFC 8628 §3.4).
 pub(super) const DEVICE_GRANT: &str = "urn:ietf:params:oauth:grant-type:device_code";
@@ -98,12 +99,8 @@ impl Tokens {
         _client: ClientSecret,
         form: Form<TokenRequest>,
     ) -> Result<NoStore<TokenResponse>, OAuthError> {
-        let form = form.checked()?;
-        let authentication = authenticate_client(request, &form)?;
-        match self.issue(request, &form, &authentication).await {
-            Ok(issued) => Ok(NoStore(issued)),
-            Err(error) => Err(self.context.client_error(request, &authentication, error).await),
-        }
+        let client = ClientRequest::new(&self.context, request, form.checked()?)?;
+        client.count_failure(client.issue().await).await.map(NoStore)
     }
 
     /// Revoke a token
@@ -116,12 +113,8 @@ impl Tokens {
         _client: ClientSecret,
         form: Form<TokenReference>,
     ) -> Result<Revoked, OAuthError> {
-        let form = form.checked()?;
-        let authentication = authenticate_client(request, &form)?;
-        match self.revoke_token(request, &form, &authentication).await {
-            Ok(()) => Ok(Revoked),
-            Err(error) => Err(self.context.client_error(request, &authentication, error).await),
-        }
+        let client = ClientRequest::new(&self.context, request, form.checked()?)?;
+        client.count_failure(client.revoke().await).await.map(|()| Revoked)
     }
 
     /// Introspect a token
@@ -135,17 +128,12 @@ impl Tokens {
         _client: ClientSecret,
         form: Form<TokenReference>,
     ) -> Result<NoStore<IntrospectionResponse>, OAuthError> {
-        let form = form.checked()?;
-        let authentication = authenticate_client(request, &form)?;
+        let client = ClientRequest::new(&self.context, request, form.checked()?)?;
         // Introspection requires client authentication (RFC 7662 §2.1).
-        if authentication.secret_hash.is_none() {
+        if client.authentication.secret_hash.is_none() {
             return Err(OAuthError::invalid_client());
         }
-        match self.introspect_token(request, &form, &authentication).await {
-            Ok(Some(found)) => Ok(NoStore(self.introspection_response(found))),
-            Ok(None) => Ok(NoStore(IntrospectionResponse::default())),
-            Err(error) => Err(self.context.client_error(request, &authentication, error).await),
-        }
+        client.count_failure(client.introspect().await).await.map(NoStore)
     }
 
     /// Start a device authorization
@@ -158,30 +146,22 @@ impl Tokens {
         _client: ClientSecret,
         form: Form<DeviceRequest>,
     ) -> Result<NoStore<DeviceAuthorizationResponse>, OAuthError> {
-        let form = form.checked()?;
-        let authentication = authenticate_client(request, &form)?;
+        let client = ClientRequest::new(&self.context, request, form.checked()?)?;
         // Anyone can start one for a public client, so that starts are limited, not only failures.
         self.context.attempts.device_start(ClientAddress::of(request)).await?;
-        match self.start_device(request, &form, &authentication).await {
-            Ok(started) => Ok(NoStore(started)),
-            Err(error) => Err(self.context.client_error(request, &authentication, error).await),
-        }
+        client.count_failure(client.start_device().await).await.map(NoStore)
     }
 }
 
-impl Tokens {
-    async fn issue(
-        &self,
-        request: &Request,
-        form: &Parameters,
-        authentication: &ClientAuthentication,
-    ) -> Result<TokenResponse, OAuthError> {
+impl ClientRequest<'_> {
+    async fn issue(&self) -> Result<TokenResponse, OAuthError> {
+        let form = &self.form;
         if !form::is_our_resource(form, &self.context.public_url) {
             return Err(OAuthError::new("invalid_target", form::OTHER_RESOURCE));
         }
-        let call = self.context.call(request).await?;
+        let call = self.context.call(self.request).await?;
         let refresh_token = random_secret("rt_");
-        let client = authentication.clone();
+        let client = self.authentication.clone();
         let refresh_hash = refresh_hash(&refresh_token);
         let mut signed_in = None;
         let grant = match required(form, "grant_type")? {
@@ -264,95 +244,73 @@ impl Tokens {
         Ok(TokenResponse { id_token, ..response })
     }
 
-    async fn revoke_token(
-        &self,
-        request: &Request,
-        form: &Parameters,
-        authentication: &ClientAuthentication,
-    ) -> Result<(), OAuthError> {
-        let token = required(form, "token")?;
-        let call = self.context.call(request).await?;
-        let client = authentication.clone();
+    async fn revoke(&self) -> Result<(), OAuthError> {
+        let token = required(&self.form, "token")?;
+        let call = self.context.call(self.request).await?;
+        let client = self.authentication.clone();
         if !token.starts_with("v4.") {
             let request = RevokeRefreshToken { client, refresh_hash: refresh_hash(token) };
             return Ok(self.context.client.call(&call, request).await?);
         }
         let request = IntrospectAccessToken { client: client.clone(), token: BearerToken(token.to_owned()) };
-        let found = self.context.client.call(&call, request).await?;
+        let claims = self.context.client.call(&call, request).await?;
         // An invalid token needs no revocation (RFC 7009 §2.2).
-        let Some(Introspection { token_id: Some(token_id), client_id, expires_at, .. }) = found else {
+        let Some(Introspection { token_id: Some(token_id), client_id, expires_at, .. }) = claims else {
             return Ok(());
         };
         let request = RevokeAccessToken { client, issued_to: client_id, token_id, expires_at };
         Ok(self.context.client.call(&call, request).await?)
     }
 
-    async fn introspect_token(
-        &self,
-        request: &Request,
-        form: &Parameters,
-        authentication: &ClientAuthentication,
-    ) -> Result<Option<Introspection>, OAuthError> {
-        let token = required(form, "token")?;
-        let client = authentication.clone();
-        let call = self.context.call(request).await?;
-        let found = if token.starts_with("v4.") {
+    async fn introspect(&self) -> Result<IntrospectionResponse, OAuthError> {
+        let token = required(&self.form, "token")?;
+        let client = self.authentication.clone();
+        let call = self.context.call(self.request).await?;
+        let claims = if token.starts_with("v4.") {
             let request = IntrospectAccessToken { client, token: BearerToken(token.to_owned()) };
             self.context.client.call(&call, request).await?
         } else {
             let request = IntrospectRefreshToken { client, refresh_hash: refresh_hash(token) };
             self.context.client.call(&call, request).await?
         };
-        let Some(found) = found else { return Ok(None) };
+        let Some(claims) = claims else { return Ok(IntrospectionResponse::default()) };
         // Tokens of others are for the operator's own API servers only (RFC 7662 §4).
-        let is_own = found.client_id == authentication.client_id;
-        Ok((is_own || self.reads_cluster(&call, authentication).await?).then_some(found))
-    }
-
-    async fn reads_cluster(
-        &self,
-        call: &Call,
-        authentication: &ClientAuthentication,
-    ) -> Result<bool, OAuthError> {
-        let client_id = authentication.client_id.clone();
-        let client = self.context.client.call(call, GetClient { client_id }).await?;
-        let reads = |name: &String| [scope::CLUSTER_READ, scope::CLUSTER_MANAGE].contains(&name.as_str());
-        Ok(client.scopes.iter().any(reads))
-    }
-
-    fn introspection_response(&self, found: Introspection) -> IntrospectionResponse {
-        let token_type = if found.refresh { "refresh_token" } else { "Bearer" };
-        IntrospectionResponse {
+        if claims.client_id != self.authentication.client_id && !self.reads_cluster(&call).await? {
+            return Ok(IntrospectionResponse::default());
+        }
+        let token_type = if claims.refresh { "refresh_token" } else { "Bearer" };
+        Ok(IntrospectionResponse {
             active: true,
-            scope: Some(found.scopes.join(" ")),
-            client_id: Some(found.client_id),
-            sub: Some(found.subject),
+            scope: Some(claims.scopes.join(" ")),
+            client_id: Some(claims.client_id),
+            sub: Some(claims.subject),
             token_type: Some(token_type.to_owned()),
-            exp: Some(found.expires_at.seconds()),
-            iat: Some(found.issued_at.seconds()),
-            jti: found.token_id,
+            exp: Some(claims.expires_at.seconds()),
+            iat: Some(claims.issued_at.seconds()),
+            jti: claims.token_id,
             iss: Some(self.context.public_url.clone()),
             aud: Some(AUDIENCE.to_owned()),
-            obo: found.on_behalf_of,
-        }
+            obo: claims.on_behalf_of,
+        })
     }
 
-    async fn start_device(
-        &self,
-        request: &Request,
-        form: &Parameters,
-        authentication: &ClientAuthentication,
-    ) -> Result<DeviceAuthorizationResponse, OAuthError> {
+    async fn reads_cluster(&self, call: &Call) -> Result<bool, OAuthError> {
+        let client_id = self.authentication.client_id.clone();
+        let client = self.context.client.call(call, GetClient { client_id }).await?;
+        Ok(scope::grants(&client.scopes, scope::CLUSTER_READ))
+    }
+
+    async fn start_device(&self) -> Result<DeviceAuthorizationResponse, OAuthError> {
         let device_code = random_secret("dc_");
         let user_code = device::generate_user_code(&random_bytes());
-        let request_message = StartDeviceAuthorization {
-            client: authentication.clone(),
-            scopes: form::scopes(form),
+        let request = StartDeviceAuthorization {
+            client: self.authentication.clone(),
+            scopes: form::scopes(&self.form),
             device_hash: device_hash(&device_code),
             user_code_tag: self.context.user_codes.tag(&[&device::normalize(&user_code)]),
         };
-        let call = self.context.call(request).await?;
-        let started = self.context.client.call(&call, request_message).await?;
+        let call = self.context.call(self.request).await?;
+        let started = self.context.client.call(&call, request).await?;
         let verification_uri = format!("{}/oauth/device", self.context.public_url);
         Ok(DeviceAuthorizationResponse {
             device_code,

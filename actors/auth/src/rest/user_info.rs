@@ -53,8 +53,8 @@ impl UserInfoEndpoint {
 
 impl UserInfoEndpoint {
     async fn read(&self, caller: &SignedIn) -> Result<NoStore<UserInfoBody>, ApiError> {
-        let found = self.client.call(&caller.call(), GetUserInfo).await;
-        let UserInfo { user, name, email } = found.map_err(|failure| edge::api_error(failure, problem))?;
+        let claims = self.client.call(&caller.call(), GetUserInfo).await;
+        let UserInfo { user, name, email } = claims.map_err(|failure| edge::api_error(failure, problem))?;
         let (email, email_verified) = email.unzip();
         Ok(NoStore(UserInfoBody { sub: user.to_string(), name, email, email_verified }))
     }
