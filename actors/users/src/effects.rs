@@ -15,7 +15,7 @@ use protocol::Timestamp;
 use serde_json::json;
 use texts::Texts;
 use token::MacKey;
-use visitor::mail_link::sign_invitation;
+use visitor::mail_link::{sign, sign_invitation};
 
 use crate::links::{email_change_parts, reset_parts, tag, verification_parts};
 use crate::service::{Effect, Notice, Users};
@@ -53,34 +53,14 @@ impl UserEffects {
         brand: String,
         public_url: String,
     ) -> Result<Self, render::RenderError> {
-        Ok(Self {
-            mailer,
-            templates: MailTemplates::new(TEMPLATES)?,
-            links,
-            signatures,
-            from,
-            brand,
-            public_url,
-        })
+        let templates = MailTemplates::new(TEMPLATES)?;
+        Ok(Self { mailer, templates, links, signatures, from, brand, public_url })
     }
 
-    fn verification_link(&self, user: UserId, email: &str, until: Timestamp) -> String {
-        let tag = tag(&self.links, &verification_parts(user, until, email));
-        format!("{}/verify-email?token={}", self.public_url, self.token(user, until, &tag))
-    }
-
-    fn reset_link(&self, user: UserId, until: Timestamp, epoch: u32) -> String {
-        let tag = tag(&self.links, &reset_parts(user, until, epoch));
-        format!("{}/reset-password?token={}", self.public_url, self.token(user, until, &tag))
-    }
-
-    fn email_change_link(&self, user: UserId, email: &str, until: Timestamp, epoch: u32) -> String {
-        let tag = tag(&self.links, &email_change_parts(user, until, epoch, email));
-        format!("{}/verify-email?token={}", self.public_url, self.token(user, until, &tag))
-    }
-
-    fn token(&self, user: UserId, until: Timestamp, tag: &str) -> String {
-        visitor::mail_link::sign(&self.signatures, &MailLink::token(user, until, tag))
+    /// The link to a page, with a token whose tag covers `parts`.
+    fn link(&self, page: &str, user: UserId, until: Timestamp, parts: &[String; 4]) -> String {
+        let token = sign(&self.signatures, &MailLink::token(user, until, &tag(&self.links, parts)));
+        format!("{}/{page}?token={token}", self.public_url)
     }
 
     /// Sends a mail with one link. `name` identifies it, so that a mail that is sent again is the same one.
@@ -133,26 +113,27 @@ impl UserEffects {
         Ok(match effect {
             Effect::MailVerification { user, email, until } => {
                 let name = format!("{user}.{}.verification", until.seconds());
-                let locale = of(context, user).await?;
-                let link = self.verification_link(user, &email, until);
+                let locale = account_locale(context, user).await?;
+                let link = self.link("verify-email", user, until, &verification_parts(user, until, &email));
                 self.send(&name, &email, locale, texts::verification(locale), link).await
             }
             Effect::MailReset { user, email, until, epoch } => {
                 let name = format!("{user}.{}.reset", until.seconds());
-                let locale = of(context, user).await?;
-                let link = self.reset_link(user, until, epoch);
+                let locale = account_locale(context, user).await?;
+                let link = self.link("reset-password", user, until, &reset_parts(user, until, epoch));
                 self.send(&name, &email, locale, texts::reset(locale), link).await
             }
             Effect::MailAlreadyRegistered { user, email } => {
                 let name = format!("{user}.{}.registered", context.id);
-                let locale = of(context, user).await?;
+                let locale = account_locale(context, user).await?;
                 let link = format!("{}/sign-in", self.public_url);
                 self.send(&name, &email, locale, texts::registered(locale), link).await
             }
             Effect::MailEmailChange { user, email, until, epoch } => {
                 let name = format!("{user}.{}.email-change", until.seconds());
-                let locale = of(context, user).await?;
-                let link = self.email_change_link(user, &email, until, epoch);
+                let locale = account_locale(context, user).await?;
+                let parts = email_change_parts(user, until, epoch, &email);
+                let link = self.link("verify-email", user, until, &parts);
                 self.send(&name, &email, locale, texts::new_email(locale), link).await
             }
             Effect::MailNotice { user, email, notice, language } => {
@@ -190,7 +171,7 @@ async fn read_hotel(context: &EffectContext, hotel: HotelId) -> Result<Option<Ho
 }
 
 /// The locale of an account.
-async fn of(context: &EffectContext, user: UserId) -> Result<Locale, Unavailable> {
+async fn account_locale(context: &EffectContext, user: UserId) -> Result<Locale, Unavailable> {
     let language = context.read(move |view| Some(view.get(&ACCOUNTS, &user)?.language)).await?;
     Ok(guest_texts::locale(&language.unwrap_or_default()))
 }

@@ -25,26 +25,18 @@ fn list_erasures(view: &View<'_>, _: ListErasures) -> Vec<Erasure> {
 }
 
 #[group::handler]
-fn find_boxed_subject(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &FindDataSubject,
-) -> Result<Box<DataSubject>, Refusal> {
-    find_subject(view, caller, request).map(Box::new)
-}
-
 fn find_subject(
     view: &View<'_>,
     caller: &Principal,
     request: &FindDataSubject,
-) -> Result<DataSubject, Refusal> {
+) -> Result<Box<DataSubject>, Refusal> {
     if request.person == Person::Caller {
         let user = user_of(caller)?;
         if !OWN_SCOPES.iter().all(|scope| caller.has_scope(scope)) {
             return Err(Refusal::PartialAccess);
         }
         let account = query::own_account(view, caller)?;
-        return Ok(subject(view, account.verified.then_some(&*account.email), Some(user)));
+        return Ok(Box::new(subject(view, account.verified.then_some(&*account.email), Some(user))));
     }
     // Managers have both scopes, so that only a client's token decides between them.
     let scope = if scope::grants(&caller.scopes, scope::EXPORTS_READ) {
@@ -57,42 +49,36 @@ fn find_subject(
         return Err(Refusal::NotYourHotel);
     }
     let Person::Address(email) = &request.person else {
-        return Ok(DataSubject { hotels, ..subject(view, None, None) });
+        return Ok(Box::new(DataSubject { hotels, ..DataSubject::default() }));
     };
     check_email(email).map_err(Refusal::Invalid)?;
     if caller.has_scope(scope::CLUSTER_MANAGE) {
-        return Ok(subject(view, Some(email), view.get(&ADDRESSES, &address_key(email))));
+        return Ok(Box::new(subject(view, Some(email), view.get(&ADDRESSES, &address_key(email)))));
     }
     // Accounts belong to no hotel.
-    Ok(DataSubject { address: Some(AddressHash::of(email)), hotels, ..subject(view, None, None) })
+    Ok(Box::new(DataSubject { address: Some(AddressHash::of(email)), hotels, ..DataSubject::default() }))
 }
 
 fn subject(view: &View<'_>, email: Option<&str>, user: Option<UserId>) -> DataSubject {
-    let record = user.and_then(|user| view.get(&ACCOUNTS, &user));
-    let invitations = email
-        .into_iter()
-        .flat_map(|email| view.scan(&INVITATIONS, &(address_key(email),)).collect::<Vec<_>>());
-    DataSubject {
-        address: email.map(AddressHash::of),
-        hotels: None,
-        former_name: record.as_ref().and_then(|record| record.former_name.clone()),
-        has_second_factor: record.as_ref().is_some_and(|record| record.second_factor.is_some()),
-        account: user.zip(record).map(|(user, record)| record.account(user)),
-        passkeys: user
-            .into_iter()
-            .flat_map(|user| query::passkeys(view, user))
-            .map(|stored| stored.passkey.name)
-            .collect(),
-        invitations: invitations.map(|((_, hotel), invitation)| (hotel, invitation)).collect(),
-        staff_names: user
-            .into_iter()
-            .flat_map(|user| view.scan(&STAFF_NAMES, &(user,)))
-            .map(|(_, kept)| kept.name)
-            .collect(),
-        is_pending_address: email.is_some_and(|email| {
-            view.scan(&PENDING_ADDRESSES, &(AddressHash::of(email).0,)).next().is_some()
-        }),
+    let mut subject = DataSubject::default();
+    if let Some(email) = email {
+        let address = AddressHash::of(email);
+        subject.address = Some(address);
+        subject.is_pending_address = view.scan(&PENDING_ADDRESSES, &(address.0,)).next().is_some();
+        let key = (address_key(email),);
+        subject.invitations = view.scan(&INVITATIONS, &key).map(|((_, hotel), sent)| (hotel, sent)).collect();
     }
+    if let Some(user) = user
+        && let Some(record) = view.get(&ACCOUNTS, &user)
+    {
+        subject.account = Some(record.account(user));
+        subject.former_name = record.former_name;
+        subject.has_second_factor = record.second_factor.is_some();
+        subject.passkeys =
+            query::passkeys(view, user).into_iter().map(|stored| stored.passkey.name).collect();
+        subject.staff_names = view.scan(&STAFF_NAMES, &(user,)).map(|(_, kept)| kept.name).collect();
+    }
+    subject
 }
 
 #[group::handler]

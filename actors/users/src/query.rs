@@ -25,10 +25,8 @@ fn verify_password(view: &View<'_>, request: &VerifyPassword) -> Option<Grants> 
     if password.chars().count() > PASSWORD_CHARS_MAX {
         return None;
     }
-    let found = view
-        .get(&ADDRESSES, &address_key(email))
-        .and_then(|user| Some((user, open_account(view, user).ok()?)));
-    let Some((user, account)) = found else {
+    let user = view.get(&ADDRESSES, &address_key(email));
+    let Some((user, Ok(account))) = user.map(|user| (user, open_account(view, user))) else {
         password::hash_dummy(password);
         return None;
     };
@@ -45,13 +43,12 @@ fn find_user(view: &View<'_>, FindUser { email, .. }: &FindUser) -> Option<UserI
     view.get(&ADDRESSES, &address_key(email))
 }
 
-pub(crate) fn account(view: &View<'_>, user: UserId) -> Result<Account, Refusal> {
+fn account(view: &View<'_>, user: UserId) -> Result<Account, Refusal> {
     open_account(view, user).map(|account| account.account(user))
 }
 
 pub(crate) fn own_account(view: &View<'_>, caller: &Principal) -> Result<Account, Refusal> {
-    let user = user_of(caller)?;
-    open_account(view, user).map(|account| account.account(user))
+    account(view, user_of(caller)?)
 }
 
 /// The second factor, if two-step verification is on.
@@ -71,9 +68,9 @@ fn passkey(view: &View<'_>, request: &GetPasskey) -> Option<Passkey> {
 /// The passkeys of an account, the oldest first.
 pub(crate) fn passkeys(view: &View<'_>, user: UserId) -> Vec<Passkey> {
     let ids = view.scan(&USER_PASSKEYS, &user).take(PASSKEYS_MAX).map(|((_, id), ())| id);
-    let mut found: Vec<Passkey> = ids.filter_map(|id| Some(view.get(&PASSKEYS, &id)?.passkey)).collect();
-    found.sort_by_key(|passkey| passkey.created_at);
-    found
+    let mut passkeys: Vec<Passkey> = ids.filter_map(|id| Some(view.get(&PASSKEYS, &id)?.passkey)).collect();
+    passkeys.sort_by_key(|passkey| passkey.created_at);
+    passkeys
 }
 
 /// The claims that the scopes of the access token permit (OpenID Connect Core §5.4).

@@ -1,7 +1,6 @@
 //! The REST API: `/v1/users`, and the staff of hotels.
 
 mod bodies;
-mod lookup;
 mod privacy;
 mod roles;
 mod staff;
@@ -30,7 +29,7 @@ use visitor::attempts::AttemptLimits;
 
 use self::bodies::{
     EmailChange, EmailVerify, PasswordChange, PasswordResetConfirm, Registration, User, UserClose,
-    UserCreate, UserUpdate,
+    UserCreate, UserUpdate, with_version,
 };
 
 #[derive(Tags)]
@@ -66,14 +65,13 @@ impl Api {
     pub fn complete(
         self,
         retention: Retention,
-    ) -> (Self, roles::RolesApi, staff::StaffApi, lookup::LookupApi, privacy::PrivacyApi) {
+    ) -> (Self, roles::RolesApi, staff::StaffApi, privacy::PrivacyApi) {
         let client = self.client.clone();
         let personal_data =
             PersonalData::new(client.clone(), Arc::clone(&self.credentials), "users", retention);
         let staff = staff::StaffApi { client: client.clone() };
         let roles = roles::RolesApi { client: client.clone() };
-        let lookup = lookup::LookupApi { client: client.clone() };
-        (self, roles, staff, lookup, privacy::PrivacyApi { client, personal_data })
+        (self, roles, staff, privacy::PrivacyApi { client, personal_data })
     }
 }
 
@@ -170,8 +168,7 @@ impl Api {
         &self,
         #[oai(scope = "scope::PROFILE")] caller: SignedIn,
     ) -> Result<WithETag<User>, ApiError> {
-        let account = self.account(&caller.call(), None).await?;
-        Ok(WithETag::new(account.version, account.into()))
+        self.account(&caller.call(), None).await.map(with_version)
     }
 
     /// Change your account
@@ -193,7 +190,7 @@ impl Api {
         } else {
             self.account(&call, expected_version).await?
         };
-        Ok(WithETag::new(account.version, account.into()))
+        Ok(with_version(account))
     }
 
     /// Change your email address
@@ -211,7 +208,7 @@ impl Api {
         let account = self.account(&caller.call(), expected_version).await?;
         let accounts = self.accounts(request, &caller).await?;
         let changed = accounts.change_email(&account, password, email, expected_version).await;
-        changed.map(|account| WithETag::new(account.version, account.into())).map_err(account_failed)
+        changed.map(with_version).map_err(account_failed)
     }
 
     /// Change your password
@@ -232,7 +229,7 @@ impl Api {
         faults.or(()).map_err(invalid)?;
         let accounts = self.accounts(request, &caller).await?;
         let changed = accounts.change_password(&account, password, new_password).await;
-        changed.map(|account| WithETag::new(account.version, account.into())).map_err(account_failed)
+        changed.map(with_version).map_err(account_failed)
     }
 
     /// Close your account
@@ -284,9 +281,9 @@ impl Api {
         // One more shows whether there is a next page.
         let size = u16::try_from(limit.0.get()).unwrap_or(Limit::MAX) + 1;
         let request = ListAccounts { after: after.map(|(address, ..)| address), limit: size, changed_after };
-        let found = self.client.call(&caller.call(), request).await.map_err(failed)?;
-        let position = |found: &Account| (found.email.to_lowercase(), found.updated_at, found.id);
-        Ok(Json(cursors.page(found, limit.0, &list, position).map(User::from)))
+        let accounts = self.client.call(&caller.call(), request).await.map_err(failed)?;
+        let position = |last: &Account| (last.email.to_lowercase(), last.updated_at, last.id);
+        Ok(Json(cursors.page(accounts, limit.0, &list, position).map(User::from)))
     }
 }
 

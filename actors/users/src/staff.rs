@@ -18,7 +18,7 @@ use crate::state::{
 #[group::handler]
 fn list(view: &View<'_>, caller: &Principal, request: &ListStaff) -> Result<Staff, Refusal> {
     let hotel = request.hotel;
-    require_manager(caller, hotel)?;
+    staff_may(caller, hotel, scope::STAFF_READ).ok_or(Refusal::NotYourHotel)?;
     let mut names = BTreeMap::new();
     for of in may_at_all_hotels(caller, scope::STAFF_READ).then_some(EVERY_HOTEL).into_iter().chain([hotel]) {
         names.extend(view.scan(&NAMES_BY_HOTEL, &(of,)).map(|((_, user), name)| (user, name)));
@@ -43,14 +43,12 @@ fn names(
     caller: &Principal,
     request: &GetStaffNames,
 ) -> Result<Vec<(UserId, String)>, Refusal> {
-    if role_at(caller, request.hotel).is_none() {
-        return Err(Refusal::NotYourHotel);
-    }
-    let found = request.users.iter().take(NAMES_MAX).filter_map(|user| {
+    role_at(caller, request.hotel).ok_or(Refusal::NotYourHotel)?;
+    let names = request.users.iter().take(NAMES_MAX).filter_map(|user| {
         let kept = |hotel: HotelId| view.get(&STAFF_NAMES, &(*user, hotel));
         Some((*user, kept(request.hotel).or_else(|| kept(EVERY_HOTEL))?.name))
     });
-    Ok(found.collect())
+    Ok(names.collect())
 }
 
 #[group::handler]
@@ -66,12 +64,8 @@ pub(crate) fn linked(
     link: InvitationLink,
     now: Timestamp,
 ) -> Result<Invitation, Refusal> {
-    let found = invitations.into_iter().find(|((_, hotel), one)| {
+    let linked = invitations.into_iter().find(|((_, hotel), one)| {
         *hotel == link.hotel && one.expires_at == link.expires_at && link.address.matches(&one.email)
     });
-    found.map(|(_, one)| one).filter(|one| one.expires_at > now).ok_or(Refusal::NotInvited)
-}
-
-fn require_manager(caller: &Principal, hotel: HotelId) -> Result<(), Refusal> {
-    if staff_may(caller, hotel, scope::STAFF_READ) { Ok(()) } else { Err(Refusal::NotYourHotel) }
+    linked.map(|(_, one)| one).filter(|one| one.expires_at > now).ok_or(Refusal::NotInvited)
 }

@@ -32,7 +32,7 @@ group::trees!(
     pub(crate) const PENDING_ADDRESSES: Index<(u128, UserId)> = Index::new(
         38,
         "pending addresses",
-        &ACCOUNTS.keys(|user, account| account.pending_address().map(|address| (address.0, *user))),
+        &ACCOUNTS.keys(|user, account| Some((AddressHash::of(account.pending_email.as_ref()?).0, *user))),
     );
     /// The accounts that have a role at a hotel.
     pub(crate) const STAFF: Index<(HotelId, UserId)> = Index::new(
@@ -110,7 +110,7 @@ pub(crate) struct SecondFactorRecord {
 }
 
 /// An account. A closed account keeps its id and no personal data.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct AccountRecord {
     /// As typed.
     pub email: String,
@@ -184,16 +184,17 @@ impl MailRequests {
 }
 
 impl AccountRecord {
+    /// An unverified account without roles.
+    pub fn new(email: String, name: String, password_hash: String, now: Timestamp) -> Self {
+        let first = Self { version: 1, epoch: 1, created_at: now, updated_at: now, ..Self::default() };
+        Self { email, name, password_hash, ..first }
+    }
+
     /// Whether it was never verified, and its retention period is over.
     pub fn is_abandoned(&self, retention: Retention, now: Timestamp) -> bool {
         !self.closed
             && !self.verified
             && Retention::is_over(retention.unverified_account_days, self.updated_at, now)
-    }
-
-    /// The hash of `pending_email`.
-    pub fn pending_address(&self) -> Option<AddressHash> {
-        self.pending_email.as_deref().map(AddressHash::of)
     }
 
     /// Counts a request for a mail. If the last one was too recent, the error is the number of seconds to wait.

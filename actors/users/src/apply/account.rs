@@ -1,7 +1,11 @@
 //! Changes to an existing account.
 
 use contracts::HotelRole;
+use contracts::auth::{RevokeClientsOf, user_key};
 use contracts::events::{EventType, SecurityKind};
+use contracts::privacy::AddressHash;
+use contracts::reservations::StopHotelMails;
+use contracts::scope::RESERVATIONS_READ;
 use contracts::users::{
     Account, ChangePassword, CloseAccount, InvalidField, Refusal, Roles, SetRoles, UpdateProfile, check_name,
 };
@@ -12,12 +16,12 @@ use super::erase::remember;
 use super::security_log::{Log, record_own, record_roles};
 use super::staff::withdraw_invitations;
 use super::{
-    check_hash, check_language, check_version, notify, open_account, own_account, passkey, publish,
-    revoke_sessions, save,
+    account_by_email, check_hash, check_language, check_version, notify, open_account, own_account, passkey,
+    publish, revoke_sessions, save, save_update,
 };
 use crate::Turn;
 use crate::service::Notice;
-use crate::state::{ACCOUNTS, ADDRESSES, AccountRecord, address_key};
+use crate::state::{ACCOUNTS, AccountRecord};
 
 /// Hotels of one staff member.
 const HOTELS_MAX: usize = 200;
@@ -35,9 +39,7 @@ fn update_profile(turn: &mut Turn<'_>, request: UpdateProfile) -> Result<Account
     }
     account.language = request.language.unwrap_or(account.language);
     if account != before {
-        account.next_version(turn.now());
-        save(turn, user, &account);
-        publish(turn, user, EventType::UserUpdated);
+        save_update(turn, user, &mut account);
     }
     Ok(account.account(user))
 }
@@ -48,10 +50,8 @@ fn change_password(turn: &mut Turn<'_>, request: ChangePassword) -> Result<Accou
     check_hash(&password_hash)?;
     let mut account = open_account(turn, user)?;
     account.password_hash = password_hash;
-    account.next_version(turn.now());
     revoke_sessions(turn, user, &mut account);
-    save(turn, user, &account);
-    publish(turn, user, EventType::UserUpdated);
+    save_update(turn, user, &mut account);
     notify(turn, user, &account.email, Notice::PasswordChanged);
     record_own(turn, SecurityKind::PasswordChanged, user);
     Ok(account.account(user))
@@ -72,18 +72,12 @@ fn close(turn: &mut Turn<'_>, request: &CloseAccount) -> Result<(), Refusal> {
 }
 
 /// Closes an account without a mail. The caller requests the vacuum, with [`remember`].
-pub(super) fn empty(turn: &mut Turn<'_>, user: UserId, mut account: AccountRecord) {
+pub(super) fn empty(turn: &mut Turn<'_>, user: UserId, account: AccountRecord) {
     passkey::remove_all(turn, user);
     withdraw_invitations(turn, &user.to_string(), |_| false);
-    account.email.clear();
-    account.pending_email = None;
-    account.name.clear();
-    account.former_name = None;
-    account.password_hash.clear();
-    account.language.clear();
-    account.second_factor = None;
-    account.roles = Roles::default();
-    account.closed = true;
+    let AccountRecord { verified, created_at, version, epoch, mails, .. } = account;
+    let closed = AccountRecord { closed: true, ..AccountRecord::default() };
+    let mut account = AccountRecord { verified, created_at, version, epoch, mails, ..closed };
     account.next_version(turn.now());
     revoke_sessions(turn, user, &mut account);
     save(turn, user, &account);
@@ -93,8 +87,7 @@ pub(super) fn empty(turn: &mut Turn<'_>, user: UserId, mut account: AccountRecor
 /// Sets the roles and ends the user's sessions, so that new tokens contain the new roles.
 pub(crate) fn set_roles(turn: &mut Turn<'_>, log: Log, request: SetRoles) -> Result<Account, Refusal> {
     let SetRoles { email, mut roles, kept_hotels, expect } = request;
-    let user = turn.get(&ADDRESSES, &address_key(&email)).ok_or(Refusal::NoSuchUser)?;
-    let mut account = open_account(turn, user)?;
+    let (user, mut account) = account_by_email(turn, &email)?;
     check_version(&account, expect)?;
     for hotel in kept_hotels {
         let present = account.roles.hotels.get(&hotel).ok_or(Refusal::Invalid(InvalidField::NoRole))?;
@@ -118,32 +111,22 @@ pub(crate) fn set_roles(turn: &mut Turn<'_>, log: Log, request: SetRoles) -> Res
 pub(super) fn roles_changed(turn: &mut Turn<'_>, log: Log, user: UserId, account: &mut AccountRecord) {
     let before = turn.get(&ACCOUNTS, &user).map(|stored| stored.roles).unwrap_or_default();
     record_roles(turn, log, user, &before, &account.roles);
-    account.next_version(turn.now());
     revoke_sessions(turn, user, account);
-    save(turn, user, account);
-    publish(turn, user, EventType::UserUpdated);
+    save_update(turn, user, account);
     let Roles { administrator, all_hotels, hotels } = &account.roles;
     let manages = |hotel| *administrator || *all_hotels || hotels.get(&hotel) == Some(&HotelRole::Manager);
     withdraw_invitations(turn, &user.to_string(), manages);
     if !*administrator && !*all_hotels {
         let kept_hotels = hotels.keys().copied().filter(|hotel| manages(*hotel)).collect();
         if before != Roles::default() {
-            turn.emit(
-                contracts::auth::user_key(user),
-                contracts::auth::RevokeClientsOf { user, kept_hotels },
-            );
+            turn.emit(user_key(user), RevokeClientsOf { user, kept_hotels });
         }
-        let reads = |roles: &Roles, hotel| {
-            roles.hotels.get(&hotel).is_some_and(|role| role.may(contracts::scope::RESERVATIONS_READ))
-        };
-        for hotel in before
-            .hotels
-            .keys()
-            .copied()
-            .filter(|hotel| reads(&before, *hotel) && !reads(&account.roles, *hotel))
-        {
-            let address = contracts::privacy::AddressHash::of(&account.email);
-            turn.emit(hotel.0, contracts::reservations::StopHotelMails { hotel, address });
+        let reads =
+            |roles: &Roles, hotel| roles.hotels.get(hotel).is_some_and(|role| role.may(RESERVATIONS_READ));
+        let lost =
+            before.hotels.keys().filter(|hotel| reads(&before, *hotel) && !reads(&account.roles, *hotel));
+        for &hotel in lost {
+            turn.emit(hotel.0, StopHotelMails { hotel, address: AddressHash::of(&account.email) });
         }
     }
     let hotels = u16::try_from(hotels.len()).unwrap_or(u16::MAX);

@@ -5,11 +5,10 @@ use contracts::users::{Account, CreateAdministrator, Refusal, Roles, check_email
 use domain::UserId;
 use protocol::Slot;
 
-use super::register::new_account;
 use super::security_log::{emit, record_roles};
 use super::{check_hash, publish, save};
 use crate::Turn;
-use crate::state::{ADDRESSES, HAD_ADMINISTRATOR, address_key};
+use crate::state::{ADDRESSES, AccountRecord, HAD_ADMINISTRATOR, address_key};
 
 /// Without effect if there has been one, or the address has an account.
 #[group::handler]
@@ -25,7 +24,7 @@ fn create_administrator(
         return Ok(None);
     }
     let user = UserId(turn.fresh_id(Slot::default()));
-    let mut account = new_account(email, name, password_hash, turn.now());
+    let mut account = AccountRecord::new(email, name, password_hash, turn.now());
     account.verified = true;
     account.roles = Roles { administrator: true, ..Roles::default() };
     save(turn, user, &account);

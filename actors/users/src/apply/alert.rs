@@ -19,18 +19,19 @@ fn notify_managers(turn: &mut Turn<'_>, request: NotifyManagers) {
         |user: UserId| -> Option<(UserId, AccountRecord)> { Some((user, open_account(turn, user).ok()?)) };
     let staff = turn.scan(&STAFF, &(hotel,), ACCOUNTS_MAX).into_iter();
     let mut managers: Vec<_> = staff.filter_map(|((_, user), ())| account(user)).collect();
-    managers.retain(|(_, found)| found.roles.hotels.get(&hotel) == Some(&HotelRole::Manager));
+    managers.retain(|(_, account)| account.roles.hotels.get(&hotel) == Some(&HotelRole::Manager));
     // The owner of a single inn is its administrator, and has no role at the hotel.
     if managers.is_empty() {
         let named = turn.scan(&NAMES_BY_HOTEL, &(EVERY_HOTEL,), ACCOUNTS_MAX).into_iter();
         managers.extend(named.filter_map(|((_, user), _)| account(user)));
-        managers.retain(|(_, found)| found.roles.administrator || found.roles.all_hotels);
+        managers.retain(|(_, account)| account.roles.administrator || account.roles.all_hotels);
     }
     let notice = Notice::Alert { hotel, alert };
-    for (user, found) in &managers {
-        notify(turn, *user, &found.email, notice.clone());
+    for (user, account) in &managers {
+        notify(turn, *user, &account.email, notice.clone());
     }
-    let is_told = |email: &str| managers.iter().any(|(_, one)| address_key(&one.email) == address_key(email));
+    let is_told =
+        |email: &str| managers.iter().any(|(_, account)| address_key(&account.email) == address_key(email));
     if let Some(email) = email.filter(|email| !is_told(email)) {
         let language = language.unwrap_or_default();
         turn.effect(hotel.0, &Effect::MailNotice { user: None, email, notice, language });

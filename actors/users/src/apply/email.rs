@@ -1,13 +1,13 @@
 //! Replaces the email address of an account. The account keeps its address, and with it its roles, until the owner of the new
 //! mailbox opens a link.
 
-use contracts::events::{EventType, SecurityKind};
+use contracts::events::SecurityKind;
 use contracts::users::{Account, ChangeEmail, InvalidField, Refusal, check_email};
 use domain::UserId;
 
 use super::register::mail_already_registered;
 use super::{
-    VERIFICATION_SECS, check_version, notify, open_account, publish, record_own, revoke_sessions, save,
+    VERIFICATION_SECS, check_version, notify, open_account, record_own, revoke_sessions, save, save_update,
 };
 use crate::Turn;
 use crate::service::{Effect, Notice};
@@ -55,10 +55,8 @@ pub(super) fn replace(
     let old = std::mem::replace(&mut account.email, new);
     account.pending_email = None;
     account.verified = true;
-    account.next_version(turn.now());
     revoke_sessions(turn, user, &mut account);
-    save(turn, user, &account);
-    publish(turn, user, EventType::UserUpdated);
+    save_update(turn, user, &mut account);
     notify(turn, user, &old, Notice::EmailChanged);
     record_own(turn, SecurityKind::EmailChanged, user);
     Ok(())

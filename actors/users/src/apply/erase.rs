@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use contracts::events::{EventType, RecordSecurityEntry, SecurityKind};
+use contracts::events::{RecordSecurityEntry, SecurityKind};
 use contracts::privacy::{AddressHash, Retention};
 use contracts::reservations::RequestVacuum;
 use contracts::users::{ApplyRetention, Erase, Erasure, RecordExport, Refusal};
@@ -11,7 +11,7 @@ use domain::{HotelId, ReservationId, UserId};
 use protocol::{Slot, Urgency};
 
 use super::account::empty;
-use super::{VERIFICATION_SECS, open_account, publish, save};
+use super::{VERIFICATION_SECS, open_account, save_update};
 use crate::Turn;
 use crate::state::{ERASURES, INVITATIONS, MailKind, PENDING_ADDRESSES};
 
@@ -164,9 +164,7 @@ fn apply_retention(turn: &mut Turn<'_>, request: &ApplyRetention) {
 fn remove_pending_address(turn: &mut Turn<'_>, user: UserId) {
     let Ok(mut account) = open_account(turn, user) else { return };
     account.pending_email = None;
-    account.next_version(turn.now());
-    save(turn, user, &account);
-    publish(turn, user, EventType::UserUpdated);
+    save_update(turn, user, &mut account);
     turn.request_vacuum(Urgency::Routine);
 }
 

@@ -5,7 +5,6 @@ use contracts::users::{Account, JoinStaff, NewColleague, Refusal, Roles, SetRole
 use domain::UserId;
 use protocol::Slot;
 
-use super::register::new_account;
 use super::security_log::{emit, record_role};
 use super::{check_hash, check_language, publish, revoke_sessions, save, set_roles};
 use crate::Turn;
@@ -33,7 +32,7 @@ fn join(turn: &mut Turn<'_>, request: JoinStaff) -> Result<Account, Refusal> {
             check_language(&language)?;
             // No writes above this line, no refusals below it.
             let roles = Roles { hotels: [(hotel, role)].into(), ..Roles::default() };
-            let blank = new_account(invitation.email, name, password_hash, turn.now());
+            let blank = AccountRecord::new(invitation.email, name, password_hash, turn.now());
             let account =
                 create(turn, AccountRecord { verified: true, roles, language, ..blank }, unverified);
             let granted = (LoggedRole::Staff(role), Some(hotel));
@@ -66,7 +65,5 @@ fn create(
 /// The caller is `ui`, but the log names the colleague as the actor.
 fn by_colleague(turn: &mut Turn<'_>, entry: RecordSecurityEntry) {
     let own = entry.user.map(|user| RecordSecurityEntry::by_user(entry.kind, user, turn.now()));
-    let role = entry.role;
-    let hotel = entry.hotel;
-    emit(turn, RecordSecurityEntry { role, hotel, ..own.unwrap_or(entry) });
+    emit(turn, RecordSecurityEntry { role: entry.role, hotel: entry.hotel, ..own.unwrap_or(entry) });
 }

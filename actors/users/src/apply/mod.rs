@@ -43,8 +43,15 @@ fn save(turn: &mut Turn<'_>, user: UserId, account: &AccountRecord) {
     if account.roles.administrator {
         turn.put(&HAD_ADMINISTRATOR, &0, &());
     }
-    staff_names::follow_roles(turn, user, account);
+    staff_names::update_for_roles(turn, user, account);
     turn.put(&ACCOUNTS, &user, account);
+}
+
+/// Saves a changed account as its next version, and reports it to the feed of events.
+fn save_update(turn: &mut Turn<'_>, user: UserId, account: &mut AccountRecord) {
+    account.next_version(turn.now());
+    save(turn, user, account);
+    publish(turn, user, EventType::UserUpdated);
 }
 
 /// Ends all sessions of an account: increments its epoch and notifies `auth`.
@@ -66,15 +73,14 @@ fn notify(turn: &mut Turn<'_>, user: UserId, email: &str, notice: Notice) {
     let language = turn.get(&ACCOUNTS, &user).or_else(by_address).map(|account| account.language);
     // These two belong to their address: the first must outlast the account, and the second needs none.
     let account = (!matches!(notice, Notice::AccountClosed | Notice::Invited { .. })).then_some(user);
-    turn.effect(
-        user.0,
-        &Effect::MailNotice {
-            user: account,
-            email: email.to_owned(),
-            notice,
-            language: language.unwrap_or_default(),
-        },
-    );
+    let language = language.unwrap_or_default();
+    turn.effect(user.0, &Effect::MailNotice { user: account, email: email.to_owned(), notice, language });
+}
+
+/// The open account with this address.
+fn account_by_email(turn: &Turn<'_>, email: &str) -> Result<(UserId, AccountRecord), Refusal> {
+    let user = turn.get(&ADDRESSES, &address_key(email)).ok_or(Refusal::NoSuchUser)?;
+    Ok((user, open_account(turn, user)?))
 }
 
 fn open_account(turn: &Turn<'_>, user: UserId) -> Result<AccountRecord, Refusal> {

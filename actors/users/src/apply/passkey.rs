@@ -66,9 +66,9 @@ fn use_passkey(turn: &mut Turn<'_>, request: &UsePasskey) -> Result<(), Refusal>
 
 /// Removes all passkeys of an account, and returns whether it had any.
 pub(super) fn remove_all(turn: &mut Turn<'_>, user: UserId) -> bool {
-    let found = turn.scan(&USER_PASSKEYS, &user, PASSKEYS_MAX);
-    for ((_, id), ()) in &found {
+    let passkeys = turn.scan(&USER_PASSKEYS, &user, PASSKEYS_MAX);
+    for ((_, id), ()) in &passkeys {
         turn.remove(&PASSKEYS, id);
     }
-    !found.is_empty()
+    !passkeys.is_empty()
 }

@@ -1,14 +1,14 @@
 //! Registers an account.
 
 use contracts::events::EventType;
-use contracts::users::{Refusal, Register, Roles, check_email, check_name};
+use contracts::users::{Refusal, Register, check_email, check_name};
 use domain::UserId;
-use protocol::{Slot, Timestamp};
+use protocol::Slot;
 
 use super::{VERIFICATION_SECS, check_hash, check_language, publish, save};
 use crate::Turn;
 use crate::service::Effect;
-use crate::state::{ACCOUNTS, ADDRESSES, AccountRecord, MailKind, MailRequests, address_key};
+use crate::state::{ACCOUNTS, ADDRESSES, AccountRecord, MailKind, address_key};
 
 /// Creates an account. If the address has one, its owner is notified by email; the reply is the same.
 #[group::handler]
@@ -26,7 +26,8 @@ fn register(turn: &mut Turn<'_>, request: Register) -> Result<(), Refusal> {
         return Ok(());
     }
     let user = UserId(turn.fresh_id(Slot::default()));
-    let mut account = AccountRecord { language, ..new_account(email.clone(), name, password_hash, now) };
+    let mut account =
+        AccountRecord { language, ..AccountRecord::new(email.clone(), name, password_hash, now) };
     let _ = account.request_mail(MailKind::Registration, now);
     save(turn, user, &account);
     publish(turn, user, EventType::UserCreated);
@@ -43,30 +44,4 @@ pub(super) fn mail_already_registered(turn: &mut Turn<'_>, user: UserId) {
     }
     save(turn, user, &account);
     turn.effect(user.0, &Effect::MailAlreadyRegistered { user, email: account.email });
-}
-
-/// An unverified account without roles.
-pub(super) fn new_account(
-    email: String,
-    name: String,
-    password_hash: String,
-    now: Timestamp,
-) -> AccountRecord {
-    AccountRecord {
-        email,
-        name,
-        password_hash,
-        verified: false,
-        former_name: None,
-        roles: Roles::default(),
-        created_at: now,
-        version: 1,
-        epoch: 1,
-        mails: [MailRequests::default(); 4],
-        closed: false,
-        pending_email: None,
-        updated_at: now,
-        language: String::new(),
-        second_factor: None,
-    }
 }

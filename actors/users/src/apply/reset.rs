@@ -3,20 +3,22 @@
 use contracts::events::SecurityKind;
 use contracts::users::{Account, MailLink, Refusal, RequestPasswordReset, ResetPassword, Roles};
 
-use super::{RESET_SECS, check_hash, notify, open_account, passkey, record_own, revoke_sessions, save};
+use super::{
+    RESET_SECS, account_by_email, check_hash, notify, open_account, passkey, record_own, revoke_sessions,
+    save,
+};
 use crate::Turn;
 use crate::links::{reset_parts, tag};
-use crate::service::{Effect, Notice};
-use crate::state::{ADDRESSES, MailKind, USER_PASSKEYS, address_key};
+use crate::service::{Effect, Notice, Users};
+use crate::state::{MailKind, USER_PASSKEYS, address_key};
 
 /// Sends a link if the account exists and no mail was sent recently. The reply does not reveal this.
 #[group::handler]
-fn request_reset(turn: &mut Turn<'_>, request: &RequestPasswordReset) -> Result<(), Refusal> {
-    let Some(user) = turn.get(&ADDRESSES, &address_key(&request.email)) else { return Ok(()) };
-    let Ok(mut account) = open_account(turn, user) else { return Ok(()) };
+fn request_reset(turn: &mut Turn<'_>, request: &RequestPasswordReset) {
+    let Ok((user, mut account)) = account_by_email(turn, &request.email) else { return };
     // No mailbox has such an address (RFC 2606). The link would only reach the readers of the mail folder or of a catch-all relay.
     if address_key(&account.email).ends_with(".invalid") {
-        return Ok(());
+        return;
     }
     let now = turn.now();
     if account.request_mail(MailKind::Reset, now).is_ok() {
@@ -24,21 +26,16 @@ fn request_reset(turn: &mut Turn<'_>, request: &RequestPasswordReset) -> Result<
         let until = now.plus_secs(RESET_SECS);
         turn.effect(user.0, &Effect::MailReset { user, email: account.email, until, epoch: account.epoch });
     }
-    Ok(())
 }
 
 /// Sets a new password. The link works once, because a reset increments the epoch for which the link is valid. The link
 /// also proves that the user can read the mail, so the address becomes verified.
 #[group::handler]
-fn reset_password(
-    turn: &mut Turn<'_>,
-    crate::Users { links, .. }: &crate::Users,
-    request: ResetPassword,
-) -> Result<Account, Refusal> {
+fn reset_password(turn: &mut Turn<'_>, users: &Users, request: ResetPassword) -> Result<Account, Refusal> {
     let ResetPassword { link, password_hash } = request;
     check_hash(&password_hash)?;
     let mut account = open_account(turn, link.user).map_err(|_| Refusal::BadLink)?;
-    let expected = tag(links, &reset_parts(link.user, link.until, account.epoch));
+    let expected = tag(&users.links, &reset_parts(link.user, link.until, account.epoch));
     if link.until <= turn.now() || MailLink::tag_hash(&expected) != link.tag_hash {
         return Err(Refusal::BadLink);
     }

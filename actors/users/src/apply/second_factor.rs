@@ -6,10 +6,13 @@ use contracts::users::{
     SecondFactorProof, UseSecondFactor,
 };
 
-use super::{notify, open_account, passkey, record, record_own, revoke_sessions, save, verified_account};
+use super::{
+    account_by_email, notify, open_account, passkey, record, record_own, revoke_sessions, save,
+    verified_account,
+};
 use crate::Turn;
 use crate::service::Notice;
-use crate::state::{ADDRESSES, SecondFactorRecord, address_key};
+use crate::state::SecondFactorRecord;
 
 /// The longest encrypted secret and the longest tag of a recovery code, in bytes.
 const BYTES_MAX: usize = 512;
@@ -50,8 +53,7 @@ fn disable(turn: &mut Turn<'_>, request: &DisableSecondFactor) -> Result<(), Ref
 /// An operator removes all factors. The device that had one may be in other hands, so all sessions end.
 #[group::handler]
 fn reset(turn: &mut Turn<'_>, request: &ResetSecondFactor) -> Result<(), Refusal> {
-    let user = turn.get(&ADDRESSES, &address_key(&request.email)).ok_or(Refusal::NoSuchUser)?;
-    let mut account = open_account(turn, user)?;
+    let (user, mut account) = account_by_email(turn, &request.email)?;
     let had_app = account.second_factor.take().is_some();
     revoke_sessions(turn, user, &mut account);
     save(turn, user, &account);

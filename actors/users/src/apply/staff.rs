@@ -2,12 +2,11 @@
 //! account.
 
 use contracts::events::{LoggedRole, SecurityKind};
-use contracts::scope;
-use contracts::staff_may;
 use contracts::users::{
     AcceptInvitations, INVITATION_DAYS, INVITATIONS_MAX, Invitation, InviteStaff, Refusal, RemoveStaff,
     RevokeInvitation, SetRoles, SetStaffRole, WithdrawInvitations, check_email,
 };
+use contracts::{scope, staff_may};
 use domain::{HotelId, UserId};
 
 use super::account::roles_changed;
@@ -15,7 +14,7 @@ use super::security_log::{audit, emit, record_role};
 use super::{check_version, notify, open_account, own_account, set_roles};
 use crate::Turn;
 use crate::service::Notice;
-use crate::state::{INVITATIONS, address_key, user_of};
+use crate::state::{AccountRecord, INVITATIONS, address_key, user_of};
 
 /// The shortest time between two mails with an invitation to the same address, in seconds.
 const INVITE_AGAIN_SECS: i64 = 600;
@@ -49,25 +48,15 @@ fn invite(turn: &mut Turn<'_>, request: &InviteStaff) -> Result<(), Refusal> {
     turn.put(&INVITATIONS, &(key, hotel), &invitation);
     notify(turn, UserId(hotel.0), email, Notice::Invited { hotel, role: request.role, expires_at });
     // The log names no account, because the address may have none. Whoever accepts gets an entry for the role.
-    record_role(
-        turn,
-        audit,
-        SecurityKind::InvitationCreated,
-        None,
-        (LoggedRole::Staff(request.role), Some(hotel)),
-    );
+    let offered = (LoggedRole::Staff(request.role), Some(hotel));
+    record_role(turn, audit, SecurityKind::InvitationCreated, None, offered);
     Ok(())
 }
 
 #[group::handler]
 fn remove(turn: &mut Turn<'_>, request: &RemoveStaff) -> Result<(), Refusal> {
     let RemoveStaff { hotel, user } = *request;
-    require_manager(turn, hotel)?;
-    // So that a hotel is not left without staff by mistake.
-    if user_of(turn.caller()) == Ok(user) {
-        return Err(Refusal::OwnRole);
-    }
-    let mut account = open_account(turn, user)?;
+    let mut account = colleague(turn, hotel, user)?;
     if account.roles.hotels.remove(&hotel).is_some() {
         roles_changed(turn, audit, user, &mut account);
     }
@@ -78,12 +67,7 @@ fn remove(turn: &mut Turn<'_>, request: &RemoveStaff) -> Result<(), Refusal> {
 #[group::handler]
 fn set_role(turn: &mut Turn<'_>, request: &SetStaffRole) -> Result<(), Refusal> {
     let SetStaffRole { hotel, user, role } = *request;
-    require_manager(turn, hotel)?;
-    // So that a hotel keeps a manager.
-    if user_of(turn.caller()) == Ok(user) {
-        return Err(Refusal::OwnRole);
-    }
-    let mut account = open_account(turn, user)?;
+    let mut account = colleague(turn, hotel, user)?;
     let present = account.roles.hotels.get_mut(&hotel).ok_or(Refusal::NoSuchUser)?;
     // No writes above this line, no refusals below it.
     if std::mem::replace(present, role) != role {
@@ -121,8 +105,9 @@ fn accept(turn: &mut Turn<'_>, request: &AcceptInvitations) -> Result<(), Refusa
         return Err(Refusal::Unverified);
     }
     let key = address_key(&account.email);
-    let found = turn.scan(&INVITATIONS, &(key.clone(),), usize::MAX);
-    let mut valid = found.iter().filter(|(_, invitation)| invitation.expires_at > turn.now()).peekable();
+    let invitations = turn.scan(&INVITATIONS, &(key.clone(),), usize::MAX);
+    let mut valid =
+        invitations.iter().filter(|(_, invitation)| invitation.expires_at > turn.now()).peekable();
     if valid.peek().is_none() {
         return Err(Refusal::NotInvited);
     }
@@ -132,7 +117,7 @@ fn accept(turn: &mut Turn<'_>, request: &AcceptInvitations) -> Result<(), Refusa
     }
     // Any sign-in will do: the new roles end all sessions of the account.
     set_roles(turn, emit, SetRoles { email: account.email, roles, kept_hotels: Vec::new(), expect: None })?;
-    for ((_, hotel), _) in &found {
+    for ((_, hotel), _) in &invitations {
         turn.remove(&INVITATIONS, &(key.clone(), *hotel));
     }
     Ok(())
@@ -140,13 +125,17 @@ fn accept(turn: &mut Turn<'_>, request: &AcceptInvitations) -> Result<(), Refusa
 
 fn revoke(turn: &mut Turn<'_>, key: &(String, HotelId), invitation: &Invitation) {
     turn.remove(&INVITATIONS, key);
-    record_role(
-        turn,
-        emit,
-        SecurityKind::InvitationRevoked,
-        None,
-        (LoggedRole::Staff(invitation.role), Some(key.1)),
-    );
+    let offered = (LoggedRole::Staff(invitation.role), Some(key.1));
+    record_role(turn, emit, SecurityKind::InvitationRevoked, None, offered);
+}
+
+/// The account whose role a manager changes. It is never their own, so that a hotel keeps a manager.
+fn colleague(turn: &Turn<'_>, hotel: HotelId, user: UserId) -> Result<AccountRecord, Refusal> {
+    require_manager(turn, hotel)?;
+    if user_of(turn.caller()) == Ok(user) {
+        return Err(Refusal::OwnRole);
+    }
+    open_account(turn, user)
 }
 
 pub(super) fn require_manager(turn: &Turn<'_>, hotel: HotelId) -> Result<(), Refusal> {

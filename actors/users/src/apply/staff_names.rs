@@ -39,7 +39,7 @@ fn set(turn: &mut Turn<'_>, request: SetStaffName) -> Result<(), Refusal> {
 }
 
 /// Copies the account's name for each new role, and notes the roles that have ended or begun again.
-pub(super) fn follow_roles(turn: &mut Turn<'_>, user: UserId, account: &AccountRecord) {
+pub(super) fn update_for_roles(turn: &mut Turn<'_>, user: UserId, account: &AccountRecord) {
     let roles = &account.roles;
     let everywhere = (roles.administrator || roles.all_hotels).then_some(EVERY_HOTEL);
     let mut new: Vec<HotelId> = roles.hotels.keys().copied().chain(everywhere).collect();

@@ -1,33 +1,26 @@
 //! Verification of email addresses.
 
-use contracts::events::EventType;
 use contracts::users::{MailLink, Refusal, ResendVerification, VerifyEmail};
 
-use super::{VERIFICATION_SECS, email, open_account, own_account, publish, save};
+use super::{VERIFICATION_SECS, email, open_account, own_account, save, save_update};
 use crate::Turn;
 use crate::links::{email_change_parts, tag, verification_parts};
-use crate::service::Effect;
+use crate::service::{Effect, Users};
 use crate::state::MailKind;
 
 /// Verifies the address of an account. Repeating it is not an error.
 #[group::handler]
-fn verify_email(
-    turn: &mut Turn<'_>,
-    crate::Users { links, .. }: &crate::Users,
-    request: &VerifyEmail,
-) -> Result<(), Refusal> {
+fn verify_email(turn: &mut Turn<'_>, users: &Users, request: &VerifyEmail) -> Result<(), Refusal> {
     let link = &request.link;
     let mut account = open_account(turn, link.user).map_err(|_| Refusal::BadLink)?;
     if link.until <= turn.now() {
         return Err(Refusal::BadLink);
     }
-    let is_for = |parts: &[String; 4]| MailLink::tag_hash(&tag(links, parts)) == link.tag_hash;
+    let is_for = |parts: &[String; 4]| MailLink::tag_hash(&tag(&users.links, parts)) == link.tag_hash;
     if is_for(&verification_parts(link.user, link.until, &account.email)) {
         if !account.verified {
             account.verified = true;
-            account.next_version(turn.now());
-            save(turn, link.user, &account);
-            publish(turn, link.user, EventType::UserUpdated);
+            save_update(turn, link.user, &mut account);
         }
         return Ok(());
     }

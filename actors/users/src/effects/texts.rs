@@ -18,51 +18,34 @@ pub(super) struct Texts {
     pub advice: String,
 }
 
-pub(super) fn verification(locale: Locale) -> Texts {
-    Texts {
-        title: text!(locale, "verify-title"),
-        text: text!(locale, "verify-text"),
-        label: text!(locale, "verify-label"),
-        advice: text!(locale, "verify-advice"),
+impl Texts {
+    /// From the keys of messages without values.
+    fn new(locale: Locale, keys: [&str; 4]) -> Self {
+        let [title, text, label, advice] = keys.map(|key| text!(locale, key));
+        Self { title, text, label, advice }
     }
+}
+
+pub(super) fn verification(locale: Locale) -> Texts {
+    Texts::new(locale, ["verify-title", "verify-text", "verify-label", "verify-advice"])
 }
 
 pub(super) fn reset(locale: Locale) -> Texts {
-    Texts {
-        title: text!(locale, "reset-title"),
-        text: text!(locale, "reset-text"),
-        label: text!(locale, "reset-label"),
-        advice: text!(locale, "reset-advice"),
-    }
+    Texts::new(locale, ["reset-title", "reset-text", "reset-label", "reset-advice"])
 }
 
 pub(super) fn registered(locale: Locale) -> Texts {
-    Texts {
-        title: text!(locale, "registered-title"),
-        text: text!(locale, "registered-text"),
-        label: text!(locale, "sign-in"),
-        advice: text!(locale, "registered-advice"),
-    }
+    Texts::new(locale, ["registered-title", "registered-text", "sign-in", "registered-advice"])
 }
 
 pub(super) fn new_email(locale: Locale) -> Texts {
-    Texts {
-        title: text!(locale, "new-email-title"),
-        text: text!(locale, "new-email-text"),
-        label: text!(locale, "new-email-label"),
-        advice: text!(locale, "new-email-advice"),
-    }
+    Texts::new(locale, ["new-email-title", "new-email-text", "new-email-label", "new-email-advice"])
 }
 
 /// The texts of a notice, and the page that its link opens.
 /// `hotel` is the name of the hotel of an invitation or an alert.
 pub(super) fn notice(locale: Locale, notice: &Notice, hotel: &str) -> (Texts, &'static str) {
-    let texts = |title, text, label, advice| Texts {
-        title: text!(locale, title),
-        text: text!(locale, text),
-        label: text!(locale, label),
-        advice: text!(locale, advice),
-    };
+    let texts = |title, text, label, advice| Texts::new(locale, [title, text, label, advice]);
     // For changes that only somebody with the password can make.
     let by_owner = |title, text| (texts(title, text, "set-password", "advice-password"), "/password-reset");
     match notice {

@@ -4,6 +4,7 @@ use api_types::Id;
 use contracts::ALL_HOTELS;
 use contracts::users::{Account, AccountEmail, CurrentPassword, LanguageTag, NewPassword, PersonName};
 use domain::UserId;
+use edge::WithETag;
 use input::{Input, Text};
 use poem_openapi::Object;
 use use_cases::accounts::NewAccount;
@@ -112,6 +113,11 @@ pub(super) struct PasswordResetConfirm {
     /// 10 to 128 characters
     #[input(NewPassword)]
     pub password: String,
+}
+
+/// An account, with its version as the entity tag.
+pub(super) fn with_version(account: Account) -> WithETag<User> {
+    WithETag::new(account.version, account.into())
 }
 
 impl From<Account> for User {

@@ -1,7 +1,7 @@
 //! Export and erasure of personal data.
 
 use api_types::{Body, scope};
-use contracts::users::{Person, PrivacyRequest};
+use contracts::users::{Person, PrivacyRequest, problems};
 use edge::{ApiError, Json, NoStore, Problem, SignedIn};
 use group::Call;
 use personal_data::{Erased, Export, PersonalData, Records};
@@ -68,7 +68,7 @@ impl PrivacyApi {
         let erased = self.personal_data.erase(&call, &records).await.map_err(failed)?;
         let erased = erased.map_err(|obstacles| {
             let reasons: Vec<_> = obstacles.iter().take(10).map(ToString::to_string).collect();
-            Problem::new(&contracts::users::problems::STILL_NEEDED).detail(reasons.join(" "))
+            Problem::new(&problems::STILL_NEEDED).detail(reasons.join(" "))
         })?;
         // A retry finds nothing to erase.
         api_types::first_value(&self.client, &call, protocol::Slot::default(), erased).await.map(Json)
@@ -90,9 +90,6 @@ impl PrivacyApi {
             names[..names.len().min(5)].join("; "),
         );
         names.truncate(NAMES_MAX);
-        Err(Problem::new(&contracts::users::problems::SEVERAL_PEOPLE)
-            .detail(detail)
-            .with("names", &names)
-            .into())
+        Err(Problem::new(&problems::SEVERAL_PEOPLE).detail(detail).with("names", &names).into())
     }
 }

@@ -1,16 +1,16 @@
-//! Operators set the roles of accounts, and turn their two-step verification off.
+//! Operators read accounts, set their roles, and turn their two-step verification off.
 
 use std::collections::BTreeMap;
 
-use api_types::{Body, scope};
-use contracts::users::{AccountEmail, ResetSecondFactor, Roles, SetRoles, check_hotel_ids};
+use api_types::{Body, id, scope};
+use contracts::users::{AccountEmail, GetAccount, ResetSecondFactor, Roles, SetRoles, check_hotel_ids};
 use contracts::{ALL_HOTELS, HotelRole};
-use domain::HotelId;
+use domain::{HotelId, UserId};
 use edge::{ApiError, Expected, NoContent, SignedIn, WithETag};
 use input::{Code, Faults, Input, List, Text};
 use poem_openapi::OpenApi;
 
-use super::{Tag, User, failed};
+use super::{Tag, User, failed, with_version};
 
 /// The operations.
 pub struct RolesApi {
@@ -51,6 +51,20 @@ impl UserRolesUpdate {
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Users")]
 impl RolesApi {
+    /// Get an account
+    ///
+    /// For operators, who find its id in the security log. A closed account is not found.
+    #[oai(path = "/users/:user_id", method = "get", operation_id = "getUser")]
+    async fn get(
+        &self,
+        #[oai(scope = "scope::CLUSTER_READ")] caller: SignedIn,
+        /// The account's id
+        #[oai(name = "user_id")]
+        id::Path(user): id::Path<UserId>,
+    ) -> Result<WithETag<User>, ApiError> {
+        self.client.call(&caller.call(), GetAccount { user }).await.map(with_version).map_err(failed)
+    }
+
     /// Set roles
     ///
     /// Replaces all roles of an account and notifies its owner by mail. The account's address must be verified, unless all
@@ -71,8 +85,7 @@ impl RolesApi {
         };
         let request =
             SetRoles { email, roles: Roles { administrator, hotels, all_hotels }, kept_hotels, expect };
-        let account = self.client.call(&caller.call(), request).await.map_err(failed)?;
-        Ok(WithETag::new(account.version, account.into()))
+        self.client.call(&caller.call(), request).await.map(with_version).map_err(failed)
     }
 
     /// Turn off two-step verification

@@ -120,14 +120,11 @@ impl StaffApi {
             two_step: member.two_step,
             role: member.role.into(),
         };
+        let name = |(user, name)| StaffName { user_id: Id(user), name };
         Ok(Json(Staff {
             members: staff.members.into_iter().map(member).collect(),
             invitations: staff.invitations.into_iter().map(Invitation::from).collect(),
-            names: staff
-                .names
-                .into_iter()
-                .map(|(user, name)| StaffName { user_id: Id(user), name })
-                .collect(),
+            names: staff.names.into_iter().map(name).collect(),
         }))
     }
 
