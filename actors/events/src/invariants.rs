@@ -2,18 +2,18 @@
 
 use std::collections::BTreeSet;
 
-use contracts::events::{DeliveryStatus, EndpointStatus, EventType, lists};
+use contracts::events::{DeliveryStatus, EventType, lists};
 use group::View;
 
 use crate::state::{DELIVERIES, DUE, ENDPOINTS, EVENTS, FEED, LISTS, PENDING, READERS, ReaderState};
 
 pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
-    let mut found = events_are_between_the_ends_of_the_feed(view);
-    found.extend(the_lists_have_the_events_of_the_feed(view));
-    found.extend(every_endpoint_has_a_position(view));
-    found.extend(only_the_first_pending_delivery_of_each_object_has_a_time(view));
-    found.extend(endpoints_with_pending_deliveries_wait_for_a_timer_or_a_round(view));
-    found
+    let mut violations = events_are_between_the_ends_of_the_feed(view);
+    violations.extend(the_lists_have_the_events_of_the_feed(view));
+    violations.extend(every_endpoint_has_a_position(view));
+    violations.extend(only_the_first_pending_delivery_of_each_object_has_a_time(view));
+    violations.extend(endpoints_with_pending_deliveries_wait_for_a_timer_or_a_round(view));
+    violations
 }
 
 fn events_are_between_the_ends_of_the_feed(view: &View<'_>) -> Vec<String> {
@@ -61,17 +61,16 @@ fn only_the_first_pending_delivery_of_each_object_has_a_time(view: &View<'_>) ->
 
 /// Otherwise the deliveries would be forgotten.
 fn endpoints_with_pending_deliveries_wait_for_a_timer_or_a_round(view: &View<'_>) -> Vec<String> {
-    let mut found = Vec::new();
+    let mut violations = Vec::new();
     for (id, reader) in view.all(&READERS) {
-        let enabled =
-            view.get(&ENDPOINTS, &id).is_some_and(|row| row.endpoint.status == EndpointStatus::Enabled);
+        let enabled = view.get(&ENDPOINTS, &id).is_some_and(|row| row.endpoint.is_enabled());
         let due = view.scan(&DUE, &(id,)).next().map(|((_, at, _), ())| at);
         let pending = view.scan(&PENDING, &(id,)).next().is_some();
         let timed = due.is_some_and(|due| reader.timer.is_some_and(|timer| timer <= due));
         let idle = !pending && reader.state == ReaderState::Idle;
         if enabled && reader.state != ReaderState::Working && !timed && !idle {
-            found.push(format!("{id} has something to deliver, and nothing starts a round"));
+            violations.push(format!("{id} has something to deliver, and nothing starts a round"));
         }
     }
-    found
+    violations
 }

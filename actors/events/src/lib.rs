@@ -111,12 +111,7 @@ impl Service for Events {
             Query::FollowFeed(_) => {
                 Some(|_, answer| !matches!(answer, Answer::Followed(followed) if followed.events.is_empty()))
             }
-            Query::ListEvents(_)
-            | Query::OpenFeed(_)
-            | Query::GetEndpoint(_)
-            | Query::ListEndpoints(_)
-            | Query::ListDeliveries(_)
-            | Query::ListSecurityEntries(_) => None,
+            _ => None,
         }
     }
 

@@ -1,9 +1,8 @@
 //! Queries.
 
 use contracts::events::{
-    Delivery, DeliveryPage, Endpoint, Event, EventList, EventObject, EventType, Filter, FollowFeed,
-    FollowedFeed, GetEndpoint, ListDeliveries, ListEndpoints, ListEvents, OpenFeed, OpenedFeed, Refusal,
-    Viewer,
+    Delivery, DeliveryPage, Endpoint, Event, EventList, EventType, FollowFeed, FollowedFeed, GetEndpoint,
+    ListDeliveries, ListEndpoints, ListEvents, OpenFeed, OpenedFeed, Refusal, Viewer,
 };
 use domain::{EndpointId, EventId};
 use group::{View, merged};
@@ -51,8 +50,8 @@ fn list_events(view: &View<'_>, caller: &Principal, request: ListEvents) -> Resu
 }
 
 fn find_own(view: &View<'_>, viewer: &Viewer, endpoint: EndpointId) -> Result<EndpointRow, Refusal> {
-    let found = view.get(&ENDPOINTS, &endpoint).filter(|row| row.viewer.subject == viewer.subject);
-    found.ok_or(Refusal::NoSuchEndpoint)
+    let row = view.get(&ENDPOINTS, &endpoint).filter(|row| row.viewer.subject == viewer.subject);
+    row.ok_or(Refusal::NoSuchEndpoint)
 }
 
 #[group::handler]
@@ -61,8 +60,8 @@ fn list_endpoints(view: &View<'_>, caller: &Principal, request: &ListEndpoints) 
     let Some(audience) = viewer.audiences().into_iter().next() else { return Vec::new() };
     let prefix = (audience,);
     let after = (audience, request.after.unwrap_or(EndpointId(0)));
-    let found = view.scan_after(&AUDIENCES, &prefix, &after, false);
-    let rows = found.filter_map(|((_, id), ())| find_own(view, viewer, id).ok());
+    let keys = view.scan_after(&AUDIENCES, &prefix, &after, false);
+    let rows = keys.filter_map(|((_, id), ())| find_own(view, viewer, id).ok());
     rows.take(request.limit.into()).map(|row| row.endpoint).collect()
 }
 
@@ -93,25 +92,13 @@ fn list_deliveries(
     Ok(DeliveryPage { next: deliveries.last().map(|last| last.event).filter(|_| has_more), deliveries })
 }
 
-/// Whether an endpoint wants an event.
-pub(crate) fn wants(row: &EndpointRow, event: &Event) -> bool {
-    let filter: &Filter = &row.endpoint.filter;
-    row.viewer.may_see(&event.change.object) && filter.matches(&event.change)
-}
-
-/// Whether an event may be delivered to an endpoint: its client may see it now, or it is the endpoint's test.
-pub(crate) fn may_get(row: &EndpointRow, event: &Event) -> bool {
-    let object = &event.change.object;
-    row.viewer.may_see(object) || *object == EventObject::Endpoint(row.endpoint.id)
-}
-
 #[group::handler]
 fn open_feed(view: &View<'_>, caller: &Principal, _: OpenFeed) -> OpenedFeed {
     OpenedFeed { viewer: Viewer::of(caller), latest: view.get(&FEED, &0).unwrap_or_default().latest }
 }
 
 #[group::handler]
-fn follow_feed(view: &View<'_>, request: FollowFeed) -> FollowedFeed {
+fn read_for_streams(view: &View<'_>, request: FollowFeed) -> FollowedFeed {
     let events = view.scan_after(&EVENTS, &(), &request.after, false).take(request.limit.into());
     FollowedFeed { events: events.map(|(_, event)| event).collect() }
 }

@@ -74,19 +74,15 @@ fn find(view: &View<'_>, request: &ListSecurityEntries) -> SecurityPage {
     let filter = &request.filter;
     // The hotel comes first: only its index keeps the entries of other hotels out.
     if let Some(hotel) = filter.hotel {
-        let prefix = (hotel,);
-        let start = (hotel, before);
-        page(view, request, view.scan_after(&ENTRIES_BY_HOTEL, &prefix, &start, true).map(|((_, id), ())| id))
+        let keys = view.scan_after(&ENTRIES_BY_HOTEL, &(hotel,), &(hotel, before), true);
+        page(view, request, keys.map(|((_, id), ())| id))
     } else if let Some(id) = filter.user.map(|user| user.to_string()).or_else(|| filter.actor.clone()) {
         let party = party_key(&id);
-        let prefix = (party,);
-        let start = (party, before);
-        let ids = view.scan_after(&ENTRIES_BY_PARTY, &prefix, &start, true).map(|((_, id), ())| id);
-        page(view, request, ids)
+        let keys = view.scan_after(&ENTRIES_BY_PARTY, &(party,), &(party, before), true);
+        page(view, request, keys.map(|((_, id), ())| id))
     } else if let Some(kind) = filter.kind {
-        let prefix = (kind as u8,);
-        let start = (kind as u8, before);
-        page(view, request, view.scan_after(&ENTRIES_BY_KIND, &prefix, &start, true).map(|((_, id), ())| id))
+        let keys = view.scan_after(&ENTRIES_BY_KIND, &(kind as u8,), &(kind as u8, before), true);
+        page(view, request, keys.map(|((_, id), ())| id))
     } else {
         page(view, request, view.scan_after(&SECURITY_ENTRIES, &(), &before, true).map(|(id, _)| id))
     }

@@ -1,8 +1,8 @@
 //! The trees of the store: key, value and meaning.
 
 use contracts::events::{
-    Delivery, DeliveryStatus, Endpoint, Event, EventType, RecordSecurityEntry, SecurityEntry, SecurityKind,
-    Viewer,
+    Change, Delivery, DeliveryStatus, Endpoint, Event, EventObject, EventType, RecordSecurityEntry,
+    SecurityEntry, SecurityKind, Viewer,
 };
 use domain::{EndpointId, EventId, HotelId, SecurityEntryId, UserId};
 use group::{Counter, Index, Tree};
@@ -163,6 +163,19 @@ pub(crate) struct EndpointRow {
     pub endpoint: Endpoint,
 }
 
+impl EndpointRow {
+    /// Whether its client may see a change, and has subscribed to it.
+    pub fn wants(&self, change: &Change) -> bool {
+        self.viewer.may_see(&change.object) && self.endpoint.filter.matches(change)
+    }
+
+    /// Whether an event may be delivered to it: its client may see it now, or it is the endpoint's test.
+    pub fn may_get(&self, event: &Event) -> bool {
+        let object = &event.change.object;
+        self.viewer.may_see(object) || *object == EventObject::Endpoint(self.endpoint.id)
+    }
+}
+
 /// See [`READERS`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Reader {
@@ -194,6 +207,22 @@ pub(crate) struct DeliveryRow {
     pub delivery: Delivery,
     /// The key of the object.
     pub object: u128,
+}
+
+impl DeliveryRow {
+    /// A delivery that has had no attempt.
+    pub fn new(event: EventId, kind: EventType, object: u128, requested_at: Timestamp) -> Self {
+        let delivery = Delivery {
+            event,
+            kind,
+            status: DeliveryStatus::Pending,
+            attempts: Vec::new(),
+            attempted: 0,
+            next_attempt_at: None,
+            requested_at,
+        };
+        Self { delivery, object }
+    }
 }
 
 /// The limits of the service.

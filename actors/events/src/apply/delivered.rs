@@ -2,13 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use contracts::events::{
-    Delivered, DeliveredEvent, Delivery, DeliveryStatus, DisabledBy, EndpointStatus, Progress,
-};
+use contracts::events::{Delivered, DeliveredEvent, DeliveryStatus, DisabledBy, EndpointStatus, Progress};
 use domain::{EndpointId, EventId};
 
 use super::{endpoint, round};
-use crate::query::may_get;
 use crate::state::{DELIVERIES, DeliveryRow, ENDPOINTS, EVENTS, FEED, PENDING, READERS, ReaderState, limits};
 use crate::{Effect, Turn};
 
@@ -26,7 +23,7 @@ fn delivered(turn: &mut Turn<'_>, request: Delivered) {
         objects.insert(event.object);
         let is_sent = event.attempt.is_some_and(|attempt| attempt.error.is_none());
         // The client has lost its right to the event while the delivery was pending.
-        if !is_sent && turn.get(&EVENTS, &event.event).is_some_and(|event| !may_get(&row, &event)) {
+        if !is_sent && turn.get(&EVENTS, &event.event).is_some_and(|event| !row.may_get(&event)) {
             turn.remove(&DELIVERIES, &(id, event.event));
             ended = true;
             continue;
@@ -59,18 +56,8 @@ fn delivered(turn: &mut Turn<'_>, request: Delivered) {
 fn record(turn: &mut Turn<'_>, endpoint: EndpointId, result: &DeliveredEvent) -> DeliveryStatus {
     let now = turn.now();
     let key = (endpoint, result.event);
-    let mut row = turn.get(&DELIVERIES, &key).unwrap_or_else(|| DeliveryRow {
-        delivery: Delivery {
-            event: result.event,
-            kind: result.kind,
-            status: DeliveryStatus::Pending,
-            attempts: Vec::new(),
-            attempted: 0,
-            next_attempt_at: None,
-            requested_at: now,
-        },
-        object: result.object,
-    });
+    let new = || DeliveryRow::new(result.event, result.kind, result.object, now);
+    let mut row = turn.get(&DELIVERIES, &key).unwrap_or_else(new);
     let delivery = &mut row.delivery;
     if let Some(attempt) = result.attempt {
         delivery.next_attempt_at = None;
@@ -134,12 +121,10 @@ pub(super) fn schedule_first(turn: &mut Turn<'_>, endpoint: EndpointId, object: 
 /// Disables an endpoint without any success for three days. Its pending deliveries and later events wait until it is enabled.
 fn disable_failing(turn: &mut Turn<'_>, id: EndpointId, reader: crate::state::Reader) {
     if let Some(mut row) = turn.get(&ENDPOINTS, &id)
-        && row.endpoint.status == EndpointStatus::Enabled
+        && row.endpoint.is_enabled()
     {
         row.endpoint.status = EndpointStatus::Disabled(DisabledBy::Failures);
-        row.endpoint.version += 1;
-        row.endpoint.updated_at = turn.now();
-        turn.put(&ENDPOINTS, &id, &row);
+        endpoint::save(turn, row);
         // Another key than that of deliveries, which the mail must not delay.
         turn.effect(id.0 ^ 1, &Effect::MailDisabled { endpoint: id });
     }

@@ -63,7 +63,7 @@ fn update(turn: &mut Turn<'_>, request: UpdateEndpoint) -> Result<Box<Endpoint>,
         endpoint.filter.check(turn.caller())?;
     }
     // No writes above this line, no refusals below it.
-    let was_enabled = endpoint.status == EndpointStatus::Enabled;
+    let was_enabled = endpoint.is_enabled();
     match change.enabled {
         Some(true) => endpoint.status = EndpointStatus::Enabled,
         Some(false) if was_enabled => endpoint.status = EndpointStatus::Disabled(DisabledBy::Owner),
@@ -133,8 +133,8 @@ pub(super) fn restrict(turn: &mut Turn<'_>, mut row: EndpointRow, left: &Viewer)
 /// The endpoints of an owner.
 pub(super) fn owned(turn: &Turn<'_>, viewer: &Viewer) -> Vec<EndpointRow> {
     let Some(audience) = viewer.audiences().into_iter().next() else { return Vec::new() };
-    let found = turn.scan(&AUDIENCES, &(audience,), usize::MAX).into_iter();
-    let rows = found.filter_map(|((_, id), ())| turn.get(&ENDPOINTS, &id));
+    let keys = turn.scan(&AUDIENCES, &(audience,), usize::MAX).into_iter();
+    let rows = keys.filter_map(|((_, id), ())| turn.get(&ENDPOINTS, &id));
     rows.filter(|row| row.viewer.subject == viewer.subject).collect()
 }
 
@@ -147,7 +147,7 @@ fn audit(turn: &mut Turn<'_>, kind: SecurityKind) {
 }
 
 /// Writes a changed endpoint as its next version.
-fn save(turn: &mut Turn<'_>, mut row: EndpointRow) -> Box<Endpoint> {
+pub(super) fn save(turn: &mut Turn<'_>, mut row: EndpointRow) -> Box<Endpoint> {
     row.endpoint.version += 1;
     row.endpoint.updated_at = turn.now();
     turn.put(&ENDPOINTS, &row.endpoint.id, &row);
@@ -156,10 +156,7 @@ fn save(turn: &mut Turn<'_>, mut row: EndpointRow) -> Box<Endpoint> {
 
 fn find_expected(turn: &Turn<'_>, id: EndpointId, expect: Option<u32>) -> Result<EndpointRow, Refusal> {
     let row = find_own(turn, id)?;
-    match expect {
-        Some(version) if version != row.endpoint.version => Err(Refusal::Changed),
-        Some(_) | None => Ok(row),
-    }
+    expect.is_none_or(|version| version == row.endpoint.version).then_some(row).ok_or(Refusal::Changed)
 }
 
 /// Whether the caller is an OAuth client in its own name. Only its rights are reported when they change.

@@ -20,7 +20,6 @@ use crate::state::{ENDPOINTS, EndpointRow};
 
 /// An endpoint, if the caller owns it.
 fn find_own(turn: &Turn<'_>, id: EndpointId) -> Result<EndpointRow, Refusal> {
-    let found =
-        turn.get(&ENDPOINTS, &id).filter(|row| row.viewer.subject == turn.caller().effective_subject());
-    found.ok_or(Refusal::NoSuchEndpoint)
+    let row = turn.get(&ENDPOINTS, &id).filter(|row| row.viewer.subject == turn.caller().effective_subject());
+    row.ok_or(Refusal::NoSuchEndpoint)
 }

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use contracts::events::{Change, EndpointStatus, Event, EventObject, EventType, Publish, audiences, lists};
+use contracts::events::{Change, Event, EventObject, EventType, Publish, audiences, lists};
 use domain::{EndpointId, EventId};
 
 use super::round;
-use crate::state::{AUDIENCES, ENDPOINTS, EVENTS, FEED, LISTS, Listed, limits};
+use crate::state::{AUDIENCES, ENDPOINTS, EVENTS, EndpointRow, FEED, LISTS, Listed, limits};
 use crate::{Timer, Turn};
 
 /// Gaps that are reported within this time of an announced one belong to the same restore, in seconds.
@@ -45,11 +45,12 @@ pub(super) fn publish(turn: &mut Turn<'_>, request: Publish) {
         }
         for audience in has_endpoints.then(|| audiences(&change.object)).into_iter().flatten() {
             let endpoints = receivers.entry(audience).or_insert_with(|| {
-                let found = turn.scan(&AUDIENCES, &(audience,), usize::MAX);
-                found.into_iter().map(|((_, endpoint), ())| endpoint).collect()
+                let keys = turn.scan(&AUDIENCES, &(audience,), usize::MAX);
+                keys.into_iter().map(|((_, endpoint), ())| endpoint).collect()
             });
+            let wants = |row: EndpointRow| row.endpoint.is_enabled() && row.wants(&change);
             for endpoint in endpoints {
-                if !wanted.contains_key(endpoint) && wants(turn, *endpoint, &change) {
+                if !wanted.contains_key(endpoint) && turn.get(&ENDPOINTS, endpoint).is_some_and(wants) {
                     wanted.insert(*endpoint, id);
                 }
             }
@@ -81,16 +82,8 @@ pub(crate) fn announce_gap(turn: &mut Turn<'_>, gap: Publish) {
     feed.gap = Some(gap);
     turn.put(&FEED, &0, &feed);
     for (endpoint, row) in turn.first(&ENDPOINTS, usize::MAX) {
-        if row.endpoint.status == EndpointStatus::Enabled {
+        if row.endpoint.is_enabled() {
             round::published(turn, endpoint, gap);
         }
     }
-}
-
-fn wants(turn: &Turn<'_>, endpoint: EndpointId, change: &Change) -> bool {
-    turn.get(&ENDPOINTS, &endpoint).is_some_and(|row| {
-        row.endpoint.status == EndpointStatus::Enabled
-            && row.viewer.may_see(&change.object)
-            && row.endpoint.filter.matches(change)
-    })
 }

@@ -1,21 +1,17 @@
 //! Delivers an event that the owner of an endpoint asks for: a test, or one that is in the feed.
 
-use contracts::events::{
-    Change, Delivery, DeliveryStatus, EndpointStatus, Event, EventObject, EventType, Redeliver, Refusal,
-    SendTest,
-};
+use contracts::events::{Change, Delivery, Event, EventObject, EventType, Redeliver, Refusal, SendTest};
 use domain::{EndpointId, EventId};
 
 use super::delivered::{first_pending, schedule_first, wait};
 use super::{find_own, round};
 use crate::Turn;
-use crate::query::may_get;
 use crate::state::{DELIVERIES, DeliveryRow, EVENTS, FEED, READERS, ReaderState};
 
 #[group::handler]
 fn send_test(turn: &mut Turn<'_>, request: &SendTest) -> Result<Delivery, Refusal> {
     let row = find_own(turn, request.endpoint)?;
-    if row.endpoint.status != EndpointStatus::Enabled {
+    if !row.endpoint.is_enabled() {
         return Err(Refusal::Disabled);
     }
     // No writes above this line, no refusals below it.
@@ -31,9 +27,9 @@ fn send_test(turn: &mut Turn<'_>, request: &SendTest) -> Result<Delivery, Refusa
 #[group::handler]
 fn redeliver(turn: &mut Turn<'_>, request: &Redeliver) -> Result<Delivery, Refusal> {
     let row = find_own(turn, request.endpoint)?;
-    let event = turn.get(&EVENTS, &request.event).filter(|event| may_get(&row, event));
+    let event = turn.get(&EVENTS, &request.event).filter(|event| row.may_get(event));
     let event = event.ok_or(Refusal::NoSuchEvent)?;
-    if row.endpoint.status != EndpointStatus::Enabled {
+    if !row.endpoint.is_enabled() {
         return Err(Refusal::Disabled);
     }
     // No writes above this line, no refusals below it.
@@ -42,26 +38,17 @@ fn redeliver(turn: &mut Turn<'_>, request: &Redeliver) -> Result<Delivery, Refus
 
 /// Makes a delivery pending, and starts a round if none is in progress.
 fn request_delivery(turn: &mut Turn<'_>, endpoint: EndpointId, event: EventId, change: &Change) -> Delivery {
-    let now = turn.now();
     let object = change.object.order_key();
     let key = (endpoint, event);
     if let Some(first) = first_pending(turn, endpoint, object).filter(|first| *first >= event) {
         wait(turn, endpoint, first);
     }
-    let before = turn.get(&DELIVERIES, &key).map(|row| row.delivery);
-    let (attempts, attempted) =
-        before.map_or((Vec::new(), 0), |delivery| (delivery.attempts, delivery.attempted));
-    let status = DeliveryStatus::Pending;
-    let delivery = Delivery {
-        event,
-        kind: change.kind,
-        status,
-        attempts,
-        attempted,
-        next_attempt_at: None,
-        requested_at: now,
-    };
-    turn.put(&DELIVERIES, &key, &DeliveryRow { delivery: delivery.clone(), object });
+    let mut row = DeliveryRow::new(event, change.kind, object, turn.now());
+    if let Some(earlier) = turn.get(&DELIVERIES, &key) {
+        row.delivery.attempts = earlier.delivery.attempts;
+        row.delivery.attempted = earlier.delivery.attempted;
+    }
+    turn.put(&DELIVERIES, &key, &row);
     schedule_first(turn, endpoint, object);
     let reader = turn.get(&READERS, &endpoint).expect("each endpoint has a position");
     match reader.state {
@@ -73,5 +60,5 @@ fn request_delivery(turn: &mut Turn<'_>, endpoint: EndpointId, event: EventId, c
         // The end of the round finds it.
         ReaderState::Working => {}
     }
-    turn.get(&DELIVERIES, &key).map_or(delivery, |row| row.delivery)
+    turn.get(&DELIVERIES, &key).unwrap_or(row).delivery
 }

@@ -1,6 +1,6 @@
 //! Starts delivery rounds for an endpoint: one at a time, and only if there is something to deliver.
 
-use contracts::events::{EndpointStatus, Progress};
+use contracts::events::Progress;
 use domain::{EndpointId, EventId};
 
 use crate::state::{DUE, ENDPOINTS, FEED, READERS, Reader, ReaderState};
@@ -57,8 +57,7 @@ pub(super) fn settled(turn: &Turn<'_>, mut reader: Reader) -> Reader {
 
 /// Starts the next round if there is something to deliver, or waits until there is. No round is in progress.
 pub(super) fn go_on(turn: &mut Turn<'_>, endpoint: EndpointId, mut reader: Reader, progress: Progress) {
-    let enabled =
-        turn.get(&ENDPOINTS, &endpoint).is_some_and(|row| row.endpoint.status == EndpointStatus::Enabled);
+    let enabled = turn.get(&ENDPOINTS, &endpoint).is_some_and(|row| row.endpoint.is_enabled());
     reader.state = match progress {
         Progress::CaughtUp if enabled && !reader.published => ReaderState::Idle,
         Progress::CaughtUp | Progress::Behind | Progress::Full => ReaderState::Waiting,

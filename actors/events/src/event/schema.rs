@@ -35,8 +35,7 @@ const OBJECTS: [fn(&mut Registry); 19] = [
 
 impl Type for Event {
     const IS_REQUIRED: bool = true;
-    type RawValueType = Self;
-    type RawElementValueType = Self;
+    edge::own_raw_value!();
 
     fn name() -> Cow<'static, str> {
         "Event".into()
@@ -65,14 +64,6 @@ impl Type for Event {
                 ..MetaSchema::ANY
             }
         });
-    }
-
-    fn as_raw_value(&self) -> Option<&Self> {
-        Some(self)
-    }
-
-    fn raw_element_iter<'a>(&'a self) -> Box<dyn Iterator<Item = &'a Self> + 'a> {
-        Box::new(std::iter::once(self))
     }
 }
 

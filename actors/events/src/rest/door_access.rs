@@ -35,9 +35,9 @@ impl Api {
             Refusal::MissingScope { scope } => edge::Problem::insufficient_scope(&[scope]),
             _ => api_types::refused(&problem_types::FORBIDDEN, &refusal),
         };
-        let found = self.shared.client.call(&caller.call(), request).await;
-        let found = found.map_err(|failure| edge::api_error(failure, refused))?;
-        let stays = found.iter().map(EventStay::from).collect();
+        let stays = self.shared.client.call(&caller.call(), request).await;
+        let stays = stays.map_err(|failure| edge::api_error(failure, refused))?;
+        let stays = stays.iter().map(EventStay::from).collect();
         Ok(Json(paging.page(&self.shared.cursors, limit.0, stays, |stay: &EventStay| stay.head.id.clone())?))
     }
 }

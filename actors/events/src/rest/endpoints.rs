@@ -48,8 +48,7 @@ impl Api {
         self.check_address(&new.url, &mut faults);
         let new = faults.or(new).map_err(api_types::invalid)?;
         let request = CreateEndpoint { key_generation: self.keys.generation(), ..new };
-        let call = caller.call();
-        let created = self.shared.call(&call, request).await?;
+        let created = self.shared.call(&caller.call(), request).await?;
         let location = format!("/v1/webhook-endpoints/{}", created.id);
         Ok(Created::new(location, created.version.into(), self.with_secret(*created)))
     }
@@ -67,8 +66,8 @@ impl Api {
         let list = "listWebhookEndpoints";
         let after = self.shared.cursors.decode(&list, cursor.0)?;
         let request = ListEndpoints { after, limit: limit.0.get() as u16 + 1 };
-        let found = self.shared.call(&caller.call(), request).await?;
-        let page = self.shared.cursors.page(found, limit.0, &list, |last: &Endpoint| last.id);
+        let endpoints = self.shared.call(&caller.call(), request).await?;
+        let page = self.shared.cursors.page(endpoints, limit.0, &list, |last: &Endpoint| last.id);
         Ok(Json(page.map(WebhookEndpoint::from)))
     }
 
@@ -84,8 +83,8 @@ impl Api {
         endpoint_id: Path<String>,
     ) -> Result<WithETag<WebhookEndpoint>, ApiError> {
         let endpoint = api_types::id_in_path(&endpoint_id.0)?;
-        let found = self.shared.call(&caller.call(), GetEndpoint { endpoint }).await?;
-        Ok(WithETag::new(found.version.into(), (*found).into()))
+        let stored = self.shared.call(&caller.call(), GetEndpoint { endpoint }).await?;
+        Ok(WithETag::new(stored.version.into(), (*stored).into()))
     }
 
     /// Change a webhook endpoint
@@ -182,8 +181,7 @@ impl Api {
         endpoint_id: Path<String>,
     ) -> Result<Accepted<WebhookDelivery>, ApiError> {
         let endpoint: EndpointId = api_types::id_in_path(&endpoint_id.0)?;
-        let call = caller.call();
-        let delivery = self.shared.call(&call, SendTest { endpoint }).await?;
+        let delivery = self.shared.call(&caller.call(), SendTest { endpoint }).await?;
         Ok(accepted(endpoint, delivery))
     }
 
@@ -211,9 +209,9 @@ impl Api {
         let list = ("listWebhookDeliveries", endpoint, status);
         let before: Option<EventId> = self.shared.cursors.decode(&list, cursor.0)?;
         let request = ListDeliveries { endpoint, before, limit: limit.0.get() as u16, status };
-        let found = self.shared.call(&caller.call(), request).await?;
-        let next_cursor = found.next.map(|next| self.shared.cursors.encode(&list, &next));
-        Ok(Json(Page::new(found.deliveries, next_cursor).map(WebhookDelivery::from)))
+        let page = self.shared.call(&caller.call(), request).await?;
+        let next_cursor = page.next.map(|next| self.shared.cursors.encode(&list, &next));
+        Ok(Json(Page::new(page.deliveries, next_cursor).map(WebhookDelivery::from)))
     }
 
     /// Deliver an event again
@@ -237,8 +235,7 @@ impl Api {
     ) -> Result<Accepted<WebhookDelivery>, ApiError> {
         let endpoint = api_types::id_in_path(&endpoint_id.0)?;
         let event = api_types::id_in_path(&event_id.0)?;
-        let call = caller.call();
-        let delivery = self.shared.call(&call, events::Redeliver { endpoint, event }).await?;
+        let delivery = self.shared.call(&caller.call(), events::Redeliver { endpoint, event }).await?;
         Ok(accepted(endpoint, delivery))
     }
 }

@@ -93,25 +93,20 @@ impl Api {
             let last = last.map(|id| api_types::id_in_body(id, "/Last-Event-Id")).transpose()?;
             let place =
                 Arc::clone(&self.places).try_acquire_owned().map_err(|_| ApiError::unavailable(10))?;
-            let subscription = Subscription::open(
-                self.shared.clone(),
-                &self.follower,
-                caller.0,
-                filter,
-                last.or(after),
-                place,
-            )
-            .await?;
+            let after = last.or(after);
+            let subscription =
+                Subscription::open(self.shared.clone(), &self.follower, caller.0, filter, after, place)
+                    .await?;
             let closing = request.data::<ShutdownSignal>().cloned();
             return Ok(Feed::Stream(stream::events(subscription, closing)));
         }
         let list = ("listEvents", &filter);
         let after = self.shared.cursors.decode::<EventId>(&list, cursor.0)?.or(after);
         let list_events = ListEvents { after, limit: limit.0.get() as u16, filter: filter.clone() };
-        let found = self.shared.call(&caller.call(), list_events).await?;
-        let next_cursor = found.more.then(|| self.shared.cursors.encode(&list, &found.until).to_string());
-        let items = found.events.iter().map(Event::from).collect();
-        Ok(Feed::Page(Box::new(EventPage { items, next_cursor, last_event_id: found.until.to_string() })))
+        let page = self.shared.call(&caller.call(), list_events).await?;
+        let next_cursor = page.more.then(|| self.shared.cursors.encode(&list, &page.until).to_string());
+        let items = page.events.iter().map(Event::from).collect();
+        Ok(Feed::Page(Box::new(EventPage { items, next_cursor, last_event_id: page.until.to_string() })))
     }
 }
 
@@ -119,8 +114,8 @@ impl Api {
 pub(super) fn parse_types(text: Option<&str>, pointer: &str) -> Result<Vec<EventType>, ApiError> {
     let names =
         text.into_iter().flat_map(|text| text.split(',')).map(str::trim).filter(|name| !name.is_empty());
-    let found: Result<BTreeSet<EventType>, ()> = names.map(str::parse).collect();
-    found
+    let types: Result<BTreeSet<EventType>, ()> = names.map(str::parse).collect();
+    types
         .map(Vec::from_iter)
         .map_err(|()| ApiError::invalid(pointer, "not-an-event-type", "not an event type"))
 }

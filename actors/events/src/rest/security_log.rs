@@ -162,17 +162,15 @@ impl Api {
         let cursors = self.shared.cursors.of(caller);
         let before = cursors.decode(&list, cursor)?;
         let request = ListSecurityEntries { before, limit: limit.get() as u16, filter: filter.clone() };
-        let found = self.shared.call(&caller.call(), request).await?;
-        Ok(Json(Page::new(
-            found.entries.into_iter().map(SecurityEntry::from).collect(),
-            found.next.map(|next| cursors.encode(&list, &next)),
-        )))
+        let page = self.shared.call(&caller.call(), request).await?;
+        let next_cursor = page.next.map(|next| cursors.encode(&list, &next));
+        Ok(Json(Page::new(page.entries, next_cursor).map(SecurityEntry::from)))
     }
 }
 
 fn parse_kind(name: &str) -> Result<SecurityKind, ApiError> {
-    let found = SecurityKind::ALL.iter().copied().find(|kind| kind.as_str() == name);
-    found.ok_or_else(|| {
+    let kind = SecurityKind::ALL.iter().copied().find(|kind| kind.as_str() == name);
+    kind.ok_or_else(|| {
         ApiError::invalid("/kind", "not-a-choice", "not a kind of entry, such as sign_in.failed")
     })
 }

@@ -117,12 +117,12 @@ impl Subscription {
     async fn read_stored(&mut self) -> Option<String> {
         let request = ListEvents { after: Some(self.sent), limit: EVENTS_MAX, filter: self.filter.clone() };
         match self.shared.client.call(&self.call(), request).await {
-            Ok(found) => {
-                if !found.more && found.until < self.stored {
+            Ok(page) => {
+                if !page.more && page.until < self.stored {
                     tokio::time::sleep(PAUSE).await;
                 }
-                self.sent = self.sent.max(found.until);
-                Some(found.events.into_iter().map(|event: Event| Frame::from(event).text).collect())
+                self.sent = self.sent.max(page.until);
+                Some(page.events.into_iter().map(|event: Event| Frame::from(event).text).collect())
             }
             Err(Failure::Unavailable(_)) => {
                 tokio::time::sleep(PAUSE).await;

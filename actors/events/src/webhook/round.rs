@@ -2,11 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use contracts::events::{DeliveredEvent, Endpoint, EndpointStatus, Event, Progress};
+use contracts::events::{DeliveredEvent, Endpoint, Event, Progress};
 use domain::{EndpointId, EventId};
 use group::View;
 
-use crate::query::{may_get, wants};
 use crate::state::{DELIVERIES, DUE, ENDPOINTS, EVENTS, PENDING, READERS, limits};
 
 /// The work of a round.
@@ -33,7 +32,7 @@ pub(crate) fn plan(view: &View<'_>, id: EndpointId) -> Option<Round> {
         until: reader.until,
         progress: Progress::Behind,
     };
-    if row.endpoint.status != EndpointStatus::Enabled {
+    if !row.endpoint.is_enabled() {
         return Some(round);
     }
     let due: Vec<_> = view.scan(&DUE, &(id,)).take(limits::FAILING_MAX).map(|(key, ())| key).collect();
@@ -42,7 +41,7 @@ pub(crate) fn plan(view: &View<'_>, id: EndpointId) -> Option<Round> {
         let prefix = (id, object);
         let pending = view.scan(&PENDING, &prefix).take(limits::ROUND_OBJECT_MAX);
         let events = pending.filter_map(|((_, _, event), ())| view.get(&EVENTS, &event));
-        let (allowed, withdrawn): (Vec<_>, Vec<_>) = events.partition(|event| may_get(&row, event));
+        let (allowed, withdrawn): (Vec<_>, Vec<_>) = events.partition(|event| row.may_get(event));
         round.objects.push(allowed);
         round.waiting.extend(withdrawn.iter().map(|event| result(event, None)));
     }
@@ -60,7 +59,7 @@ pub(crate) fn plan(view: &View<'_>, id: EndpointId) -> Option<Round> {
             return Some(round);
         }
         (scanned, round.until) = (scanned + 1, event_id);
-        if !wants(&row, &event) {
+        if !row.wants(&event.change) {
             continue;
         }
         wanted += 1;
