@@ -8,9 +8,5 @@ use protocol::Principal;
 /// Refuses callers who lack the scope at this hotel.
 pub(crate) fn require(caller: &Principal, hotel: HotelId, scope: &str) -> Result<(), Refusal> {
     role_at(caller, hotel).ok_or(Refusal::NotYourHotel)?;
-    if staff_may(caller, hotel, scope) {
-        Ok(())
-    } else {
-        Err(Refusal::MissingScope { scope: scope.to_owned() })
-    }
+    staff_may(caller, hotel, scope).ok_or_else(|| Refusal::MissingScope { scope: scope.to_owned() })
 }

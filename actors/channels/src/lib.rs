@@ -116,11 +116,9 @@ impl Service for Channels {
 
     fn long_poll(query: &Query) -> Option<group::IsFinal<Self>> {
         match query {
-            Query::AwaitBooking(request) if request.waits => {
-                Some(|_, answer| inbox::queries::is_final(answer))
-            }
+            Query::AwaitBooking(request) if request.waits => Some(inbox::queries::is_final),
             Query::GetConnection(request) if request.waits => Some(sync::is_final),
-            Query::GetMessage(request) if request.waits => Some(|_, answer| inbox::queries::is_final(answer)),
+            Query::GetMessage(request) if request.waits => Some(inbox::queries::is_final),
             _ => None,
         }
     }
@@ -133,10 +131,7 @@ impl Service for Channels {
     }
 
     fn violations(&self, view: &View<'_>) -> Vec<String> {
-        let mut violations = Vec::new();
-        violations.extend(sync::violations(view));
-        violations.extend(inbox::invariants::violations(view));
-        violations
+        [sync::violations(view), inbox::invariants::violations(view)].concat()
     }
 
     fn attention(&self, view: &View<'_>) -> Vec<String> {

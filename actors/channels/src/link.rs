@@ -237,3 +237,7 @@ pub(crate) fn within_horizon(nights: Nights, today: Date) -> Option<Nights> {
     let to = nights.to.min(today.plus_days(SENT_NIGHTS - 1));
     (from <= to).then_some(Nights { from, to })
 }
+
+pub(crate) fn overlaps(one: Nights, other: Nights) -> bool {
+    one.from <= other.to && other.from <= one.to
+}

@@ -55,7 +55,7 @@ fn part(row: &Value, currency: Currency) -> Part {
     let siblings = if identity.is_some() { group } else { Vec::new() };
     let (channel, number) = identity.unwrap_or_else(|| ("beds24".to_owned(), own.clone()));
     let is_sale = !["black", "inquiry"].contains(&lower(&row["status"]).as_str());
-    let figures = Figures::of(row, portal.as_deref(), siblings.iter().all(|id| *id == own), currency);
+    let figures = Figures::new(row, portal.as_deref(), siblings.iter().all(|id| *id == own), currency);
     let names: Vec<_> = [&row["firstName"], &row["lastName"]].into_iter().filter_map(text).collect();
     let mut booking = ChannelBooking {
         channel,

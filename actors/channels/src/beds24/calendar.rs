@@ -32,7 +32,7 @@ pub(super) fn read(
     rows: &[Value],
     asked: Nights,
 ) -> BTreeMap<String, RemoteCalendar> {
-    let scale = Scale::of(property.currency);
+    let scale = Scale::new(property.currency);
     let mut calendars = BTreeMap::<String, RemoteCalendar>::new();
     for row in rows {
         let Some(room) = id(&row["roomId"]) else { continue };
@@ -65,7 +65,7 @@ pub(super) fn read(
 }
 
 pub(super) fn body(property: &RemoteProperty, rooms: &[(String, Vec<Change>)]) -> Value {
-    let scale = Scale::of(property.currency);
+    let scale = Scale::new(property.currency);
     let room = |(room, changes): &(String, Vec<Change>)| {
         let fields = price_fields(property, room);
         let mut item = json!({"roomId": room.parse::<i64>().unwrap_or_default()});

@@ -67,10 +67,10 @@ impl Adapter for Beds24<'_> {
             properties::check_scopes(&details)?;
             owner = values::id(&details["token"]["ownerId"]);
         }
-        let found: Vec<_> = listed?.iter().filter_map(properties::read).collect();
+        let properties: Vec<_> = listed?.iter().filter_map(properties::read).collect();
         // The tokens of one account list the same properties, unless they are limited to one.
-        let first = found.iter().map(|one| format!("property {}", one.id)).min();
-        Ok((owner.or(first), found))
+        let first = properties.iter().map(|one| format!("property {}", one.id)).min();
+        Ok((owner.or(first), properties))
     }
 
     async fn bookings(

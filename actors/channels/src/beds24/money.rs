@@ -46,7 +46,7 @@ pub(super) struct Figures<'a> {
 
 impl<'a> Figures<'a> {
     /// `usual` is the currency of the property.
-    pub fn of(row: &'a Value, portal: Option<&'a str>, is_alone: bool, usual: Currency) -> Self {
+    pub fn new(row: &'a Value, portal: Option<&'a str>, is_alone: bool, usual: Currency) -> Self {
         let lines = texts::rate_lines(row);
         let stated = row["currency"].as_str().and_then(texts::currency);
         let mut currencies: Vec<_> = lines.iter().filter_map(|line| line.currency).chain(stated).collect();
@@ -55,7 +55,7 @@ impl<'a> Figures<'a> {
         }
         currencies.dedup();
         let currency = currencies.first().copied().unwrap_or(usual);
-        let scale = Scale::of(Some(currency));
+        let scale = Scale::new(Some(currency));
         let stay = date(&row["arrival"]).zip(date(&row["departure"]));
         let mut figures = Self {
             row,

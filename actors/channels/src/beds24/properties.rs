@@ -30,7 +30,7 @@ pub(super) fn check_scopes(details: &Value) -> Result<(), Fault> {
 
 pub(super) fn read(row: &Value) -> Option<RemoteProperty> {
     let currency = text(&row["currency"]).and_then(|code| code.parse().ok());
-    let rooms = items(&row["roomTypes"]).iter().filter_map(|one| room(one, Scale::of(currency)));
+    let rooms = items(&row["roomTypes"]).iter().filter_map(|one| room(one, Scale::new(currency)));
     Some(RemoteProperty { id: id(&row["id"])?, name: name(row)?, currency, rooms: rooms.collect() })
 }
 

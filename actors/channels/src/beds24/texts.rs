@@ -103,7 +103,7 @@ pub(super) fn card_balance(row: &Value) -> Option<Money> {
     notes(row).split("you can charge ").skip(1).find_map(|rest| {
         let mut words = rest.split_whitespace();
         let (amount, currency) = (number(words.next()?)?, currency(&words.next()?.to_ascii_uppercase())?);
-        Some(Money::new(Scale::of(Some(currency)).minor(amount), currency)).filter(|money| money.amount > 0)
+        Some(Money::new(Scale::new(Some(currency)).minor(amount), currency)).filter(|money| money.amount > 0)
     })
 }
 

@@ -60,7 +60,7 @@ pub(super) fn time(value: &Value) -> Option<Timestamp> {
 pub(super) struct Scale(f64);
 
 impl Scale {
-    pub fn of(currency: Option<Currency>) -> Self {
+    pub fn new(currency: Option<Currency>) -> Self {
         Self(10_u32.pow(currency.map_or(2, spreadsheets::minor_digits)).into())
     }
 

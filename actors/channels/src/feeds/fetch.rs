@@ -44,7 +44,7 @@ impl Fetcher {
     ) -> Outcome<Command> {
         let stored = context.read(move |view| view.get(&FEEDS, &(hotel, feed))).await;
         let (Feed { room, url, added_at, .. }, call) = match (stored, context.call(TIMEOUT).await) {
-            (Ok(Some(found)), Ok(call)) => (found, call),
+            (Ok(Some(stored)), Ok(call)) => (stored, call),
             (Ok(None), _) => return Outcome::Done,
             (Err(unavailable), _) | (_, Err(unavailable)) => return Outcome::Retry(unavailable.to_string()),
         };

@@ -20,7 +20,7 @@ use crate::state::{FEEDS, REMOVED_FEEDS};
 use crate::{Effect, Timer, Turn, access};
 
 #[group::handler]
-pub(crate) fn add(turn: &mut Turn<'_>, request: AddFeed) -> Result<Feed, Refusal> {
+fn add(turn: &mut Turn<'_>, request: AddFeed) -> Result<Feed, Refusal> {
     let AddFeed { hotel, room, channel, url } = request;
     access::require(turn.caller(), hotel, scope::FEEDS_WRITE)?;
     let feeds = turn.scan(&FEEDS, &(hotel,), FEEDS_MAX);
@@ -80,21 +80,11 @@ pub(crate) fn read_again(turn: &mut Turn<'_>, hotel: HotelId, lost_since: Option
 }
 
 fn save(turn: &mut Turn<'_>, feed: &Feed, reading: Option<FeedReading>, others: Option<Vec<FeedId>>) {
-    let Feed { id, hotel, room, .. } = feed;
+    let Feed { id, hotel, room, .. } = *feed;
     let channel = feed.channel.clone();
-    turn.put(&FEEDS, &(*hotel, *id), feed);
-    turn.emit(
-        hotel.0,
-        ReportFeed {
-            hotel: *hotel,
-            room: *room,
-            feed: *id,
-            channel,
-            stale_at: feed.stale_at(),
-            reading,
-            others,
-        },
-    );
+    turn.put(&FEEDS, &(hotel, id), feed);
+    let stale_at = feed.stale_at();
+    turn.emit(hotel.0, ReportFeed { hotel, room, feed: id, channel, stale_at, reading, others });
 }
 
 pub(crate) fn remove(turn: &mut Turn<'_>, request: &RemoveFeed) -> Result<(), Refusal> {
@@ -133,7 +123,7 @@ pub(crate) fn wake(turn: &mut Turn<'_>, hotel: HotelId, feed: FeedId) {
 }
 
 #[group::handler]
-pub(crate) fn list(view: &View<'_>, caller: &Principal, request: &ListFeeds) -> Result<Vec<Feed>, Refusal> {
+fn list(view: &View<'_>, caller: &Principal, request: &ListFeeds) -> Result<Vec<Feed>, Refusal> {
     access::require(caller, request.hotel, scope::FEEDS_READ)?;
     Ok(view.scan(&FEEDS, &(request.hotel,)).map(|(_, feed)| feed).collect())
 }

@@ -2,7 +2,7 @@
 
 use contracts::channels::{
     Answer, AwaitBooking, ChannelMessage, GetMessage, ListMessages, MESSAGE_PAGE_MAX, MessagePage,
-    MessageStatus, Refusal, booking_key,
+    MessageStatus, Query, Refusal, booking_key,
 };
 use contracts::{scope, staff_may};
 use domain::{ChannelMessageId, HotelId};
@@ -13,7 +13,7 @@ use crate::access;
 use crate::state::{MESSAGE_KEYS, MESSAGES, MESSAGES_BY_STATUS};
 
 #[group::handler]
-fn of_booking(
+fn await_booking(
     view: &View<'_>,
     caller: &Principal,
     request: &AwaitBooking,
@@ -35,7 +35,7 @@ pub(crate) fn row(request: &AwaitBooking) -> (HotelId, u128) {
 }
 
 /// Whether a long poll for a message is over.
-pub(crate) fn is_final(answer: &Answer) -> bool {
+pub(crate) fn is_final(_: &Query, answer: &Answer) -> bool {
     !matches!(answer, Answer::Message(message) if message.status == MessageStatus::Pending)
 }
 

@@ -44,7 +44,6 @@ impl Api {
         #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
         access: Body<ChannelConnectionCreate>,
     ) -> Result<WithETag<ChannelConnection>, ApiError> {
-        let access = access.0;
         let call = caller.call();
         let client = &self.shared.client;
         // A token for all hotels also admits an id that none has.
@@ -58,7 +57,7 @@ impl Api {
                 Err(failure) => return Err(api_types::failed(failure)),
             }
         }
-        let connected = connection::connect(client, &call, &self.shared.secrets, hotel, &access).await;
+        let connected = connection::connect(client, &call, &self.shared.secrets, hotel, &access.0).await;
         Ok(self.shown(*connected.map_err(api_types::failed)?))
     }
 
@@ -170,8 +169,7 @@ impl Api {
         #[oai(name = "If-Match")] Expected(expect): Expected,
         #[oai(name = "hotel_id")] id::Path(hotel): id::Path<HotelId>,
     ) -> Result<NoContent, ApiError> {
-        let request = Disconnect { hotel, expect };
-        self.shared.call(&caller.call(), request).await?;
+        self.shared.call(&caller.call(), Disconnect { hotel, expect }).await?;
         Ok(NoContent)
     }
 

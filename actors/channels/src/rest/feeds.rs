@@ -110,8 +110,8 @@ impl Api {
         #[oai(name = "feed_id")] id::Path(id): id::Path<FeedId>,
     ) -> Result<Json<CalendarFeed>, ApiError> {
         let listed = feeds::list(&self.shared.client, &caller.call(), hotel).await.map_err(failed)?;
-        let found = listed.into_iter().find(|(feed, _)| feed.id == id);
-        Ok(Json(self.response(found.ok_or_else(|| problem(Refusal::NoSuchFeed))?)))
+        let feed = listed.into_iter().find(|(feed, _)| feed.id == id);
+        Ok(Json(self.response(feed.ok_or_else(|| problem(Refusal::NoSuchFeed))?)))
     }
 
     /// Stop reading a calendar feed

@@ -84,17 +84,11 @@ impl Api {
         let status = status.0.map(Into::into);
         let cursors = self.shared.cursors.of(&caller);
         let list = ("listChannelMessages", hotel, status);
-        let request = ListMessages {
-            hotel,
-            status,
-            after: cursors.decode(&list, cursor.0)?,
-            limit: limit.0.get() as u32,
-        };
+        let after = cursors.decode(&list, cursor.0)?;
+        let request = ListMessages { hotel, status, after, limit: limit.0.get() as u32 };
         let page = self.shared.call(&caller.call(), request).await?;
-        Ok(Json(
-            Page::new(page.items, page.next.map(|next| cursors.encode(&list, &next)))
-                .map(ChannelMessage::from),
-        ))
+        let next_cursor = page.next.map(|next| cursors.encode(&list, &next));
+        Ok(Json(Page::new(page.items, next_cursor).map(ChannelMessage::from)))
     }
 
     /// Resolve a message from a portal

@@ -13,6 +13,11 @@ use super::vault::Vault;
 /// The kind of a failure, and its detail.
 pub(crate) type Fault = (FailureKind, String);
 
+/// The failure of one of this server's services.
+pub(super) fn internal(why: impl std::fmt::Display) -> Fault {
+    (FailureKind::Internal, why.to_string())
+}
+
 /// A client for one exchange.
 pub(crate) trait Adapter: Send {
     /// The most changes in one write.

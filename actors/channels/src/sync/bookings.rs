@@ -3,15 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::channels::{
-    BookingFilter, BookingPoll, BookingScan, ChannelBooking, ChannelStatus, ChannelStay, FailureKind,
-    RemoteProperty, RoomMapping, SeenBooking, SeenPart, booking_key,
+    BookingFilter, BookingPoll, BookingScan, ChannelBooking, ChannelStatus, ChannelStay, RemoteProperty,
+    RoomMapping, SeenBooking, SeenPart, booking_key,
 };
 use contracts::reservations::Nights;
 use domain::{HotelId, RatePlanId};
 use group::EffectContext;
 use protocol::Timestamp;
 
-use super::adapter::{Adapter, Fault, Part};
+use super::adapter::{Adapter, Fault, Part, internal};
 use super::calendar::digest;
 use super::merge::merged;
 use crate::link::{Link, Steps, utc_date};
@@ -57,10 +57,10 @@ pub(super) async fn poll(
     let listed = by_booking(with_first_numbers(context, hotel, page.parts).await?);
     let seen =
         context.read(|view| listed.keys().map(|key| view.get(&SEEN, &(hotel, *key))).collect::<Vec<_>>());
-    let seen = seen.await.map_err(|why| (FailureKind::Internal, why.to_string()))?;
+    let seen = seen.await.map_err(internal)?;
 
     let mut poll = BookingPoll { scan, has_more: page.has_more, changed: Vec::new(), unchanged: Vec::new() };
-    let mut found = Vec::new();
+    let mut bookings = Vec::new();
     let mut wanted = BTreeSet::new();
     for ((key, parts), seen) in listed.into_iter().zip(seen) {
         let known = seen.as_ref().map_or(&[][..], |seen| &seen.parts);
@@ -75,11 +75,11 @@ pub(super) async fn poll(
         if ids.len() > parts.len() {
             wanted.extend(ids);
         }
-        found.push((key, parts, seen));
+        bookings.push((key, parts, seen));
     }
     let whole = adapter.parts(property, &Vec::from_iter(wanted)).await?;
     let mut whole = by_booking(with_first_numbers(context, hotel, whole).await?);
-    for (key, parts, earlier) in found {
+    for (key, parts, earlier) in bookings {
         let parts = whole.remove(&key).filter(|whole| whole.len() >= parts.len()).unwrap_or(parts);
         let (seen, booking) = join(&parts, earlier.as_ref(), property, mapped);
         let is_older = |known: &SeenPart| {
@@ -112,7 +112,7 @@ async fn with_first_numbers(
         }
         parts
     });
-    read.await.map_err(|why| (FailureKind::Internal, why.to_string()))
+    read.await.map_err(internal)
 }
 
 /// The parts of each booking, the oldest first.

@@ -75,7 +75,7 @@ pub(super) struct Budget {
 }
 
 impl Budget {
-    pub fn of(turn: &Turn<'_>, hotel: HotelId, link: &Link) -> Self {
+    pub fn read(turn: &Turn<'_>, hotel: HotelId, link: &Link) -> Self {
         let account = link.share.account.clone().map(|account| (link.provider as u8, account));
         let members = account.map_or_else(Vec::new, |key| turn.scan(&ACCOUNT_HOTELS, &key, usize::MAX));
         let others = members.into_iter().map(|((_, _, id), member)| (id, member));

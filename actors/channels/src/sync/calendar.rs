@@ -249,7 +249,7 @@ impl Night {
             if has_closed_rate { MissCause::PriceKept } else { MissCause::OtherPrice },
         ];
         self.remote = SentNight { misses: known.misses, ..read };
-        let mut found = Vec::new();
+        let mut differences = Vec::new();
         for (at, value) in read.values().into_iter().enumerate() {
             if value == target[at] {
                 self.remote.misses[at] = None;
@@ -266,13 +266,14 @@ impl Night {
             match at {
                 _ if misses::is_refused(&miss) => {}
                 AVAILABLE => {
-                    found.push(DifferenceKind::Availability { ours, theirs: theirs.available.unwrap_or(0) });
+                    differences
+                        .push(DifferenceKind::Availability { ours, theirs: theirs.available.unwrap_or(0) });
                 }
-                RESTRICTIONS => found.push(DifferenceKind::Restrictions),
-                _ => found.extend(other_prices(&self.wanted.rates.prices, &theirs.rates.prices)),
+                RESTRICTIONS => differences.push(DifferenceKind::Restrictions),
+                _ => differences.extend(other_prices(&self.wanted.rates.prices, &theirs.rates.prices)),
             }
         }
-        found
+        differences
     }
 }
 

@@ -107,12 +107,9 @@ fn replace_webhook_key(
 }
 
 #[group::handler]
-fn compare(
-    turn: &mut Turn<'_>,
-    CompareConnection { hotel, .. }: CompareConnection,
-) -> Result<Box<Connection>, Refusal> {
-    let link = find(turn, hotel, None)?;
-    Ok(restart(turn, hotel, link))
+fn compare(turn: &mut Turn<'_>, request: CompareConnection) -> Result<Box<Connection>, Refusal> {
+    let link = find(turn, request.hotel, None)?;
+    Ok(restart(turn, request.hotel, link))
 }
 
 pub(crate) fn disconnect(
@@ -160,7 +157,7 @@ fn check(turn: &Turn<'_>, hotel: HotelId, link: &Link, mapping: &Mapping) -> Res
             return Err(Refusal::MappedTwice);
         }
         for rate in &one.rates {
-            if !room.prices.iter().any(|price| price.id == rate.price && !price.is_linked) {
+            if !room.can_map(&rate.price) {
                 return Err(Refusal::UnknownAtProvider);
             }
             if !prices.insert((&one.room, &rate.price)) {

@@ -15,7 +15,7 @@ use protocol::Timestamp;
 use token::Seal;
 use use_cases::channel_rates::{self, ChannelNight, Doors, project};
 
-use super::adapter::{Adapter, Fault, RemoteCalendar};
+use super::adapter::{Adapter, Fault, RemoteCalendar, internal};
 use super::calendar::{Calendar, Selection, Written};
 use super::vault::Vault;
 use super::{bookings, preview};
@@ -43,13 +43,8 @@ pub(crate) async fn perform(
     let state = context.read(|view| {
         let link = view.get(&LINKS, &hotel).filter(|link| link.generation == view.generation())?;
         let steps = link.running.as_ref().filter(|running| running.id == id)?.steps;
-        Some((
-            link,
-            steps,
-            view.get(&PROPERTIES, &hotel).unwrap_or_default(),
-            inbox::is_settled(view, hotel),
-            view.now(),
-        ))
+        let properties = view.get(&PROPERTIES, &hotel).unwrap_or_default();
+        Some((link, steps, properties, inbox::is_settled(view, hotel), view.now()))
     });
     let reported =
         |report| Outcome::Report(Exchanged { hotel, exchange: id, report: Box::new(report) }.into());
@@ -163,12 +158,8 @@ impl<A: Adapter> Exchange<'_, A> {
         })?;
         self.is_outdated = self.link.currency.is_some_and(|ours| Some(ours) != property.currency)
             || !mapping.rooms.iter().all(|one| {
-                let has = |room: &RemoteRoom, id| {
-                    room.prices.iter().any(|price| price.id == id && !price.is_linked)
-                };
-                property
-                    .room(&one.room)
-                    .is_some_and(|room| one.rates.iter().all(|rate| has(room, rate.price.as_str())))
+                let has_prices = |room: &RemoteRoom| one.rates.iter().all(|rate| room.can_map(&rate.price));
+                property.room(&one.room).is_some_and(has_prices)
             });
 
         // Bookings are read even if the calendar fails.
@@ -351,8 +342,4 @@ impl<A: Adapter> Exchange<'_, A> {
 
 fn closed(room: &RemoteRoom, nights: Nights) -> Vec<ChannelNight> {
     nights.each().map(|date| channel_rates::closed(room, date)).collect()
-}
-
-fn internal(why: impl std::fmt::Display) -> Fault {
-    (FailureKind::Internal, why.to_string())
 }

@@ -12,7 +12,7 @@ use domain::HotelId;
 use protocol::Timestamp;
 
 use crate::Turn;
-use crate::link::Link;
+use crate::link::{Link, overlaps};
 use crate::state::SENT;
 
 const REFUSED_TIMES: u32 = 4;
@@ -87,8 +87,7 @@ pub(super) fn review(
         }
         for (cause, (nights, times)) in refused {
             differences.retain(|one| {
-                let overlaps = one.nights.from <= nights.to && nights.from <= one.nights.to;
-                !(one.room == room && overlaps && explains(cause, &one.kind))
+                !(one.room == room && overlaps(one.nights, nights) && explains(cause, &one.kind))
             });
             if !differences.iter().any(|one| one.room == room && open_cause(one) == Some(cause)) {
                 let kind = DifferenceKind::Refused(cause);

@@ -4,13 +4,13 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use contracts::channels::{FailureKind, PREVIEWED_PAIRS_MAX, RemoteProperty};
+use contracts::channels::{PREVIEWED_PAIRS_MAX, RemoteProperty};
 use contracts::reservations::{BookingPreview, PreviewChannelBookings};
 use domain::HotelId;
 use group::EffectContext;
 use protocol::Timestamp;
 
-use super::adapter::{Adapter, Fault};
+use super::adapter::{Adapter, Fault, internal};
 use super::bookings;
 use crate::link::{Link, Steps};
 
@@ -38,14 +38,12 @@ pub(super) async fn read(
         let unseen = page.changed.into_iter().filter(|(key, ..)| counted.insert(*key));
         let request =
             PreviewChannelBookings { hotel, bookings: unseen.filter_map(|(.., one)| one).collect() };
-        let call =
-            context.call(CALL_TIMEOUT).await.map_err(|why| (FailureKind::Internal, why.to_string()))?;
-        let found = context.client.call(&call, request).await;
-        let found = found.map_err(|why| (FailureKind::Internal, why.to_string()))?;
-        all.new += found.new;
-        all.known += found.known;
-        all.doubtful += found.doubtful;
-        all.pairs.extend(found.pairs);
+        let call = context.call(CALL_TIMEOUT).await.map_err(internal)?;
+        let counts = context.client.call(&call, request).await.map_err(internal)?;
+        all.new += counts.new;
+        all.known += counts.known;
+        all.doubtful += counts.doubtful;
+        all.pairs.extend(counts.pairs);
         all.pairs.truncate(PREVIEWED_PAIRS_MAX);
         scan = page.scan;
         let lacks_credits = adapter.credits().is_some_and(|left| left.remaining < left.limit / 2);

@@ -15,7 +15,7 @@ use super::bookings::ROUTINE_OVERLAP_SECS;
 use super::budget::{self, ROUTINE_SECS};
 use super::schedule::{self, RETRY_SECS_MAX};
 use super::{configure, misses};
-use crate::link::{Link, Spans, within_horizon};
+use crate::link::{Link, Spans, overlaps, within_horizon};
 use crate::state::{DIFFERENCES, LINKS, PROPERTIES, SEEN, SENT};
 use crate::{Effect, Turn, inbox};
 
@@ -181,7 +181,6 @@ impl Record<'_, '_> {
         }
         // Nights that still had to be written are not known to be right.
         let unequal = [backlog, written.get(&room)];
-        let overlaps = |one: Nights, other: Nights| one.from <= other.to && other.from <= one.to;
         for one in self
             .differences
             .iter_mut()
@@ -214,6 +213,7 @@ impl Record<'_, '_> {
             && self.link.comparison.ended_at.is_some();
         let polled_until =
             self.link.reading.cursor.filter(|_| is_comparison).map(|at| at.plus_secs(-ROUTINE_OVERLAP_SECS));
+        let listed_at = now.max(scan.began_at);
         let mut moved = Vec::new();
         for (key, seen, booking) in changed {
             self.link.reading.idle_pokes = 0;
@@ -237,7 +237,7 @@ impl Record<'_, '_> {
             } else if booking.is_some() && seen.parts.iter().any(is_missed) {
                 self.note_booking(&seen, DifferenceKind::BookingMissed { channel, id });
             }
-            self.turn.put(&SEEN, &(hotel, key), &SeenBooking { listed_at: now.max(scan.began_at), ..seen });
+            self.turn.put(&SEEN, &(hotel, key), &SeenBooking { listed_at, ..seen });
             if let Some(booking) = booking {
                 inbox::receive(self.turn, hotel, Origin::Connection, dated(booking));
             }
@@ -248,11 +248,7 @@ impl Record<'_, '_> {
                 inbox::receive(self.turn, hotel, Origin::Connection, dated(booking));
             }
             if let Some(seen) = self.turn.get(&SEEN, &(hotel, key)) {
-                self.turn.put(
-                    &SEEN,
-                    &(hotel, key),
-                    &SeenBooking { listed_at: now.max(scan.began_at), ..seen },
-                );
+                self.turn.put(&SEEN, &(hotel, key), &SeenBooking { listed_at, ..seen });
             }
         }
         self.link.reading.scan = has_more.then_some(scan);

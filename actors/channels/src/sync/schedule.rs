@@ -86,7 +86,7 @@ pub(super) fn advance(turn: &mut Turn<'_>, hotel: HotelId, link: &mut Link) {
             link.rooms().into_iter().for_each(|room| turn.remove(&SENT, &(hotel, room)));
             (link.generation, link.comparison.next_at, link.share.credits) = (turn.generation(), now, None);
         }
-        let budget = Budget::of(turn, hotel, link);
+        let budget = Budget::read(turn, hotel, link);
         if link.comparison.next_at <= now {
             begin_comparison(turn, hotel, link, &budget);
         }
@@ -190,11 +190,11 @@ fn next_steps(link: &Link, budget: &Budget, now: Timestamp, is_settled: bool) ->
     let is_paging = link.reading.scan.is_some();
     let sends = allowance >= if is_routine || is_paging { Allowance::Routine } else { Allowance::Anything };
     // In a shared account, the next turn can be minutes away.
-    let follows_webhooks = budget.is_shared()
+    let polls_for_webhooks = budget.is_shared()
         && allowance >= Allowance::Polling
         && !is_paging
         && !link.comparison.lists_bookings;
-    let is_poll_due = (sends || follows_webhooks) && link.reading.poll_at.is_some_and(|at| at <= now);
+    let is_poll_due = (sends || polls_for_webhooks) && link.reading.poll_at.is_some_and(|at| at <= now);
     // After a failure, old work waits for the retry. A new change does not, since the failure may be that of one room.
     let is_healthy = link.health.failures == 0;
     let failure = link.health.failure.as_ref().map(|failure| failure.kind);

@@ -58,18 +58,18 @@ pub(crate) fn attention(view: &View<'_>) -> Vec<String> {
 }
 
 pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
-    let mut found = Vec::new();
+    let mut violations = Vec::new();
     for (hotel, link) in view.all(&LINKS) {
         if link.is_on && link.running.is_none() && link.timer_at.is_none() {
-            found.push(format!("the connection of {hotel} has neither an exchange nor a timer"));
+            violations.push(format!("the connection of {hotel} has neither an exchange nor a timer"));
         }
     }
     for ((hotel, room), _) in view.all(&SENT) {
         if !view.get(&LINKS, &hotel).is_some_and(|link| link.rooms().contains(&room)) {
-            found.push(format!("{hotel} has sent nights of the unmapped room {room}"));
+            violations.push(format!("{hotel} has sent nights of the unmapped room {room}"));
         }
     }
-    found
+    violations
 }
 
 pub(super) fn describe(

@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use contracts::channels::{FailureKind, Refusal, StoreCredential};
+use contracts::channels::{Refusal, StoreCredential};
 use domain::HotelId;
 use group::{EffectContext, Failure};
 use token::Seal;
 
-use super::adapter::Fault;
+use super::adapter::{Fault, internal};
 use crate::Turn;
 use crate::state::LINKS;
 
@@ -27,12 +27,11 @@ impl Vault {
     pub async fn store(&self, credential: String) -> Result<bool, Fault> {
         let credential = self.secrets.seal(&credential, None);
         let request = StoreCredential { hotel: self.hotel, replaced: self.replaced.clone(), credential };
-        let call =
-            self.context.call(TIMEOUT).await.map_err(|why| (FailureKind::Internal, why.to_string()))?;
+        let call = self.context.call(TIMEOUT).await.map_err(internal)?;
         match self.context.client.call(&call, request).await {
             Ok(()) => Ok(true),
             Err(Failure::Refused(_)) => Ok(false),
-            Err(failure) => Err((FailureKind::Internal, failure.to_string())),
+            Err(failure) => Err(internal(failure)),
         }
     }
 }

@@ -137,7 +137,7 @@ impl ChannelConnection {
                 detail: failure.detail,
                 since: failure.since.into(),
             }),
-            differences: stored.differences.into_iter().map(difference).collect(),
+            differences: stored.differences.into_iter().map(shown_difference).collect(),
             omitted_count: stored.differences_omitted,
         }
     }
@@ -162,26 +162,26 @@ fn listing(property: RemoteProperty) -> ChannelListing {
     }
 }
 
-fn difference(found: Difference) -> ChannelDifference {
+fn shown_difference(difference: Difference) -> ChannelDifference {
     let plain = |kind: &str| ChannelDifference {
         kind: kind.to_owned(),
         refusal: None,
-        found_at: found.at.into(),
-        external_room_id: found.room.clone(),
-        from: api_types::date(found.nights.from),
-        to: api_types::date(found.nights.to),
+        found_at: difference.at.into(),
+        external_room_id: difference.room.clone(),
+        from: api_types::date(difference.nights.from),
+        to: api_types::date(difference.nights.to),
         external_id: None,
         channel: None,
         own_value: None,
         external_value: None,
-        corrected: found.is_corrected,
+        corrected: difference.is_corrected,
     };
     let booking = |kind, channel, id| ChannelDifference {
         channel: Some(channel),
         external_id: Some(id),
         ..plain(kind)
     };
-    match found.kind {
+    match difference.kind {
         DifferenceKind::Availability { ours, theirs } => ChannelDifference {
             own_value: Some(ours.into()),
             external_value: Some(theirs.into()),
