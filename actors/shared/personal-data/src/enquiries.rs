@@ -35,12 +35,12 @@ impl PersonalData {
     /// Those with the address of the request. An enquiry has no guest record, so a request by record finds those at its hotel that
     /// have its address and its name.
     pub(crate) async fn find_enquiries(&self, records: &Records) -> Result<Vec<Enquiry>> {
-        let mut found = Vec::new();
+        let mut enquiries = Vec::new();
         if let Some(address) = records.subject.address {
             for slot in self.shards("reservations")? {
-                found.extend(self.call(FindEnquiries { slot, address }).await?);
+                enquiries.extend(self.call(FindEnquiries { slot, address }).await?);
             }
-            return Ok(found);
+            return Ok(enquiries);
         }
         for guest in records.guests.iter().filter(|guest| guest.part == RecordPart::Whole) {
             let record = &guest.record;
@@ -49,8 +49,8 @@ impl PersonalData {
             let is_own = |one: &Enquiry| {
                 one.hotel == record.hotel && is_same_name(&one.details.name, &record.details.name)
             };
-            found.extend(all.into_iter().filter(is_own));
+            enquiries.extend(all.into_iter().filter(is_own));
         }
-        Ok(found)
+        Ok(enquiries)
     }
 }

@@ -79,11 +79,12 @@ impl Records {
         let bookings = self
             .reservations
             .iter()
-            .filter_map(|found| Some(Obstacle::Booking(found.reservation.id, found.obstacle?)));
+            .filter_map(|booking| Some(Obstacle::Booking(booking.reservation.id, booking.obstacle?)));
         let mut obstacles: Vec<_> = bookings.collect();
-        for found in self.payments.iter().chain(&self.stray_payments).filter(|found| self.needs_guest(found))
+        for record in
+            self.payments.iter().chain(&self.stray_payments).filter(|record| self.needs_guest(record))
         {
-            let obstacle = Obstacle::Booking(found.payment.reservation, ErasureObstacle::RefundOwed);
+            let obstacle = Obstacle::Booking(record.payment.reservation, ErasureObstacle::RefundOwed);
             if !obstacles.contains(&obstacle) {
                 obstacles.push(obstacle);
             }
@@ -93,19 +94,21 @@ impl Records {
     }
 
     /// Whether staff has to reach the guest about a payment. For a moment, a refund that the hotel has to pay is only pending.
-    fn needs_guest(&self, found: &GuestPayment) -> bool {
-        let booking = self.reservations().find(|booking| booking.reservation.id == found.payment.reservation);
+    fn needs_guest(&self, record: &GuestPayment) -> bool {
+        let booking =
+            self.reservations().find(|booking| booking.reservation.id == record.payment.reservation);
         let is_pending = booking.is_some_and(|booking| {
             booking.reservation.refunds().any(|refund| refund.status == RefundStatus::Pending)
         });
-        found.awaits_staff || (found.is_at_hotel && is_pending)
+        record.awaits_staff || (record.is_at_hotel && is_pending)
     }
 
     /// The commands for payments that [`EraseGuest`] does not reach.
     fn stray_erasures(&self) -> Vec<ErasePayer> {
         let erasure = |GuestPayment { payment, .. }: &GuestPayment| {
-            let booking = self.reservations.iter().find(|found| found.reservation.id == payment.reservation);
-            let keeps_documents = booking.is_some_and(|found| found.reservation.has_invoice());
+            let booking =
+                self.reservations.iter().find(|booking| booking.reservation.id == payment.reservation);
+            let keeps_documents = booking.is_some_and(|booking| booking.reservation.has_invoice());
             let address = self.subject.address;
             Some(ErasePayer {
                 reservation: payment.reservation,
@@ -122,7 +125,7 @@ impl Records {
     /// The ids of the account, and of all reservations, invoices, credit notes, payments and refunds. Mails are named after them.
     fn objects(&self) -> Vec<String> {
         // No mail has the register.
-        let named = self.reservations.iter().filter(|found| !found.is_only_registered());
+        let named = self.reservations.iter().filter(|booking| !booking.is_only_registered());
         let mut objects = Vec::new();
         for GuestReservation { reservation, .. } in named {
             objects.extend([reservation.id.to_string(), format!("emergency-list.{}", reservation.hotel)]);
@@ -161,12 +164,14 @@ impl PersonalData {
         if !obstacles.is_empty() {
             return Ok(Err(obstacles));
         }
-        let of_reservation =
-            |found: &GuestReservation| EraseGuest { reservation: found.reservation.id, cause: found.cause };
-        let of_record = |found: &FoundGuest| EraseGuestRecord {
-            hotel: found.record.hotel,
-            guest: found.record.id,
-            cause: found.cause,
+        let of_reservation = |booking: &GuestReservation| EraseGuest {
+            reservation: booking.reservation.id,
+            cause: booking.cause,
+        };
+        let of_record = |guest: &FoundGuest| EraseGuestRecord {
+            hotel: guest.record.hotel,
+            guest: guest.record.id,
+            cause: guest.cause,
         };
         let erase = Erase {
             address: records.subject.address.filter(|_| !records.leaves_others),
@@ -204,17 +209,17 @@ impl PersonalData {
             self.call(erasure).await?;
         }
         let urgency = Urgency::Request;
-        for found in &records.reservations {
-            let reservation = found.reservation.id;
-            let hotel = found.reservation.hotel;
-            let keeps_documents = found.reservation.has_buyer_on_receipts();
-            let mut payers: Vec<_> = found.rooms.iter().copied().map(Some).collect();
-            payers.extend(found.is_own().then_some(None));
+        for booking in &records.reservations {
+            let reservation = booking.reservation.id;
+            let hotel = booking.reservation.hotel;
+            let keeps_documents = booking.reservation.has_buyer_on_receipts();
+            let mut payers: Vec<_> = booking.rooms.iter().copied().map(Some).collect();
+            payers.extend(booking.is_own().then_some(None));
             for stay in payers {
                 self.call(ErasePayer { reservation, hotel, address: None, stay, keeps_documents, urgency })
                     .await?;
             }
-            if found.is_own() && found.reservation.correspondence.review.is_some() {
+            if booking.is_own() && booking.reservation.correspondence.review.is_some() {
                 self.call(EraseReview { reservation, urgency }).await?;
             }
         }
@@ -235,15 +240,15 @@ impl PersonalData {
 
     fn result(&self, records: &Records) -> Erased {
         let (registered, named): (Vec<&GuestReservation>, Vec<_>) =
-            records.reservations.iter().partition(|found| found.is_only_registered());
-        let removed = registered.iter().filter(|found| found.register_kept_until.is_none());
+            records.reservations.iter().partition(|booking| booking.is_only_registered());
+        let removed = registered.iter().filter(|booking| booking.register_kept_until.is_none());
         Erased {
             account: records.has_account(),
             reservations: named.len() as u32,
-            register_entries: removed.map(|found| found.register.len() as u32).sum(),
+            register_entries: removed.map(|booking| booking.register.len() as u32).sum(),
             payments: (records.payments.len() + records.stray_payments.len()) as u32,
             reviews: records.reviews.len() as u32,
-            guests: records.guests.iter().filter(|found| found.part == RecordPart::Whole).count() as u32,
+            guests: records.guests.iter().filter(|guest| guest.part == RecordPart::Whole).count() as u32,
             kept: crate::kept::all(records, self.retention),
         }
     }

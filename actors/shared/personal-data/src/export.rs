@@ -8,7 +8,7 @@ use contracts::payments::{GuestPayment, RefundReason};
 use contracts::reservations::{
     BookingNumber, ContactDetails, GuestRecord, GuestReservation, RecordPart, Registration, Stay,
 };
-use contracts::users::{DataSubject, RecordExport};
+use contracts::users::RecordExport;
 use edge::{Date, Instant};
 use group::Call;
 use poem_openapi::Object;
@@ -238,7 +238,7 @@ impl PersonalData {
     pub async fn export(&self, caller: &Call, records: Records) -> Result<Export> {
         let caller = Call { deadline: Call::anonymous(crate::TIMEOUT).deadline, ..caller.clone() };
         let mut hotels = BTreeMap::new();
-        hotels.extend(records.guests.iter().map(|found| (found.record.hotel, None)));
+        hotels.extend(records.guests.iter().map(|guest| (guest.record.hotel, None)));
         hotels.extend(records.enquiries.iter().map(|enquiry| (enquiry.hotel, None)));
         for GuestReservation { reservation, .. } in &records.reservations {
             hotels.insert(reservation.hotel, Some(reservation.id));
@@ -259,47 +259,37 @@ impl PersonalData {
             enquiries,
         } = records;
         // A record with other reservations may be another person's, whom only staff can tell apart.
-        guests.retain(|found| {
-            found.part == RecordPart::Whole || (found.part == RecordPart::Address && !is_own)
+        guests.retain(|guest| {
+            guest.part == RecordPart::Whole || (guest.part == RecordPart::Address && !is_own)
         });
-        let DataSubject {
-            account,
-            has_second_factor,
-            passkeys,
-            invitations,
-            is_pending_address,
-            staff_names,
-            former_name,
-            ..
-        } = subject;
         reservations.extend(made_for_others.into_iter().map(as_booker_sees_it));
-        let (former, own): (Vec<_>, Vec<_>) = reservations.into_iter().partition(|found| found.is_former);
+        let (former, own): (Vec<_>, Vec<_>) = reservations.into_iter().partition(|booking| booking.is_former);
         let (own, others): (Vec<_>, Vec<_>) = own.into_iter().partition(GuestReservation::is_own);
         payments.extend(stray_payments);
         // The payment of a room's guest has the booker's address, and is not the booker's data.
         payments.retain(|one| {
             one.payment.payer.is_none_or(|payer| payer.stay().is_none())
-                || others.iter().any(|found| found.reservation.id == one.payment.reservation)
+                || others.iter().any(|booking| booking.reservation.id == one.payment.reservation)
         });
         Ok(Export {
-            user: account.map(|account| ExportedAccount {
+            user: subject.account.map(|account| ExportedAccount {
                 id: account.id.to_string(),
                 email: account.email,
                 pending_email: account.pending_email,
                 name: account.name,
-                former_name,
+                former_name: subject.former_name,
                 language: account.language,
-                two_step: has_second_factor,
-                passkeys,
-                staff_names,
+                two_step: subject.has_second_factor,
+                passkeys: subject.passkeys,
+                staff_names: subject.staff_names,
                 created_at: account.created_at.into(),
             }),
-            invited_hotel_ids: invitations.iter().map(|(hotel, _)| hotel.to_string()).collect(),
-            is_pending_address,
-            guest_records: guests.into_iter().map(|found| guest(found.record)).collect(),
+            invited_hotel_ids: subject.invitations.iter().map(|(hotel, _)| hotel.to_string()).collect(),
+            is_pending_address: subject.is_pending_address,
+            guest_records: guests.into_iter().map(|guest| guest_record(guest.record)).collect(),
             reservations: own.into_iter().map(reservation).collect(),
             other_reservations: others.into_iter().map(rooms).collect(),
-            former_reservation_ids: former.iter().map(|found| found.reservation.id.to_string()).collect(),
+            former_reservation_ids: former.iter().map(|booking| booking.reservation.id.to_string()).collect(),
             payments: payments.into_iter().map(payment).collect(),
             reviews: reviews.into_iter().map(Review::from).collect(),
             channel_messages: messages.into_iter().map(message).collect(),
@@ -316,17 +306,13 @@ impl Export {
 }
 
 /// Without the guest's entries in the register, and without staff's words.
-fn as_booker_sees_it(mut found: GuestReservation) -> GuestReservation {
-    found.register.clear();
-    found.reservation.correspondence.notes.clear();
-    found.reservation.correspondence.messages.clear();
-    found.reservation.folio.lines.iter_mut().for_each(|line| line.reason = None);
-    found.invoices.clear();
-    found
-}
-
-fn money(money: domain::Money) -> Money {
-    Money::new(money.amount, money.currency)
+fn as_booker_sees_it(mut booking: GuestReservation) -> GuestReservation {
+    booking.register.clear();
+    booking.reservation.correspondence.notes.clear();
+    booking.reservation.correspondence.messages.clear();
+    booking.reservation.folio.lines.iter_mut().for_each(|line| line.reason = None);
+    booking.invoices.clear();
+    booking
 }
 
 /// The texts that no member of `shown` has, each once. So a new personal field is exported before it has a member of its own.
@@ -338,15 +324,15 @@ fn other_texts(mut texts: Vec<String>, shown: &impl ToJSON) -> Vec<String> {
     texts
 }
 
-fn message(mut found: contracts::channels::ChannelMessage) -> ExportedMessage {
+fn message(mut message: contracts::channels::ChannelMessage) -> ExportedMessage {
     // Not the desk's side of a clash, which may be about another person.
-    let texts = found.booking.texts();
-    let hotel_id = found.hotel.to_string();
-    let channel_message = ChannelMessage::from(found);
+    let texts = message.booking.texts();
+    let hotel_id = message.hotel.to_string();
+    let channel_message = ChannelMessage::from(message);
     ExportedMessage { hotel_id, other_texts: other_texts(texts, &channel_message), channel_message }
 }
 
-fn guest(mut record: GuestRecord) -> ExportedGuest {
+fn guest_record(mut record: GuestRecord) -> ExportedGuest {
     let texts = record.texts();
     let exported = ExportedGuest {
         id: record.id.to_string(),
@@ -359,9 +345,9 @@ fn guest(mut record: GuestRecord) -> ExportedGuest {
     ExportedGuest { other_texts: other_texts(texts, &exported), ..exported }
 }
 
-fn rooms(found: GuestReservation) -> ExportedRooms {
-    let registrations = own_registrations(&found).into_iter().map(Into::into).collect();
-    let GuestReservation { mut reservation, hotel_name, mut invoices, register, rooms, .. } = found;
+fn rooms(booking: GuestReservation) -> ExportedRooms {
+    let registrations = own_registrations(&booking).into_iter().map(Into::into).collect();
+    let GuestReservation { mut reservation, hotel_name, mut invoices, register, rooms, .. } = booking;
     let is_own = |stay: Option<u16>| stay.is_some_and(|stay| rooms.contains(&stay));
     reservation.folio.lines.retain(|line| is_own(line.stay) || is_own(line.payer.stay()));
     reservation.correspondence.messages.retain(|message| is_own(message.payer.stay()));
@@ -382,9 +368,9 @@ fn rooms(found: GuestReservation) -> ExportedRooms {
     ExportedRooms { other_texts: other_texts(texts, &exported), ..exported }
 }
 
-fn reservation(found: GuestReservation) -> ExportedReservation {
-    let registrations = own_registrations(&found).into_iter().map(Into::into).collect();
-    let GuestReservation { reservation: whole, hotel_name, mut invoices, .. } = found;
+fn reservation(booking: GuestReservation) -> ExportedReservation {
+    let registrations = own_registrations(&booking).into_iter().map(Into::into).collect();
+    let GuestReservation { reservation: whole, hotel_name, mut invoices, .. } = booking;
     let mut reservation = whole.without_paying_guests();
     reservation.correspondence.messages.retain(|message| message.payer == domain::Payer::Booker);
     invoices.retain(|invoice| {
@@ -407,7 +393,7 @@ fn reservation(found: GuestReservation) -> ExportedReservation {
         stays: reservation.stays.iter().map(stay).collect(),
         cancelled_stays: reservation.cancelled_stays.iter().map(stay).collect(),
         saved_card: reservation.dues.card.as_ref().map(|card| card.label.clone()),
-        total: money(whole.total()),
+        total: whole.total().into(),
         guest: ReservationGuest { language, ..reservation.booker.guest.into() },
         former_emails: reservation.booker.former_emails.into_iter().flatten().collect(),
         country: reservation.booker.details.country,

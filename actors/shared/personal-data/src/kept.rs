@@ -44,9 +44,9 @@ impl Kept {
 
 pub(crate) fn all(records: &Records, retention: Retention) -> Vec<Kept> {
     let mut kept: Vec<_> =
-        records.reservations.iter().flat_map(|found| of_booking(found, retention)).collect();
-    for found in records.guests().filter(|found| found.part == RecordPart::Address) {
-        let id = found.record.id;
+        records.reservations.iter().flat_map(|booking| of_booking(booking, retention)).collect();
+    for guest in records.guests().filter(|guest| guest.part == RecordPart::Address) {
+        let id = guest.record.id;
         let text = format!(
             "The guest record {id} without the address, because it has other bookings; erase it by its id"
         );
@@ -70,38 +70,41 @@ pub(crate) fn all(records: &Records, retention: Retention) -> Vec<Kept> {
     kept
 }
 
-fn of_booking(found: &GuestReservation, retention: Retention) -> Vec<Kept> {
-    let booking = &found.reservation;
-    let number = BookingNumber::from(found.reservation.id);
+fn of_booking(booking: &GuestReservation, retention: Retention) -> Vec<Kept> {
+    let reservation = &booking.reservation;
+    let number = BookingNumber::from(reservation.id);
     let mut kept = Vec::new();
     let mut add = |kind: KeptKind, text: String, until: Option<domain::Date>| {
-        let reservation_id = Some(booking.id.to_string());
+        let reservation_id = Some(reservation.id.to_string());
         let until = until.map(api_types::date);
         kept.push(Kept { reservation_id, until, ..Kept::new(kind, text) });
     };
     // The booking of another person has to reach the end of its own period first.
-    let ends =
-        (retention.stay_days > 0).then(|| booking.dates().check_out().plus_days(retention.stay_days.into()));
-    if booking.has_invoice() && !found.is_only_registered() {
+    let ends = (retention.stay_days > 0)
+        .then(|| reservation.dates().check_out().plus_days(retention.stay_days.into()));
+    if reservation.has_invoice() && !booking.is_only_registered() {
         let text = format!(
             "The invoices, receipts and credit notes of booking {number}, with the guest's name, the buyer's address and the descriptions of charges, as tax law requires"
         );
-        let until = retention.invoice_kept_until(booking.last_document_date());
+        let until = retention.invoice_kept_until(reservation.last_document_date());
         let later = until.zip(ends).map(|(until, ends)| until.max(ends));
-        add(KeptKind::Documents, text, if found.is_own() { until } else { later });
+        add(KeptKind::Documents, text, if booking.is_own() { until } else { later });
     }
-    if let Some(until) = found.register_kept_until {
+    if let Some(until) = booking.register_kept_until {
         let text =
             format!("The entries of booking {number} in the guest register, which the hotel has to keep");
         add(KeptKind::Register, text, Some(until));
     }
-    if !found.is_own() && !found.is_former {
+    if !booking.is_own() && !booking.is_former {
         let text = format!("The requests and notes of booking {number}, which is another person's");
         add(KeptKind::OtherBooking, text, ends);
     }
-    let has_company = booking.billing.company.is_some()
-        || booking.folio.lines.iter().any(|line| line.payer.company().is_some());
-    if !found.is_former && !found.is_only_registered() && (has_company || booking.origin.block.is_some()) {
+    let has_company = reservation.billing.company.is_some()
+        || reservation.folio.lines.iter().any(|line| line.payer.company().is_some());
+    if !booking.is_former
+        && !booking.is_only_registered()
+        && (has_company || reservation.origin.block.is_some())
+    {
         let text = format!(
             "The company or block of booking {number} with its organiser, and the references of the company's payments, because other bookings and the accounts need them; if one has this person's name, rename it"
         );

@@ -21,7 +21,7 @@ use std::fmt::Display;
 use std::sync::Arc;
 use std::time::Duration;
 
-use contracts::privacy::Retention;
+use contracts::privacy::{Retention, Scanned};
 use contracts::users::Refusal;
 use group::{Call, Client, Credentials, Failure, Unavailable, Why};
 use protocol::{Slot, Variant};
@@ -66,6 +66,24 @@ impl PersonalData {
             Failure::Unavailable(unavailable) => unavailable.into(),
             other => Unavailable::new(Why::Store(other.to_string())).into(),
         })
+    }
+
+    /// Repeats a search until it has read all rows. `request` gets the id after which it continues.
+    async fn scan<T, M: Variant<Reply = Scanned<T>>>(
+        &self,
+        request: impl Fn(Option<u128>) -> M,
+    ) -> Result<Vec<T>>
+    where
+        <M::Contract as protocol::Contract>::Refusal: Display,
+    {
+        let mut items = Vec::new();
+        let mut after = Some(0);
+        while after.is_some() {
+            let scanned = self.call(request(after)).await?;
+            items.extend(scanned.items);
+            after = scanned.next;
+        }
+        Ok(items)
     }
 
     /// A slot of each shard of a service.

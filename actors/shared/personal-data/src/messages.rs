@@ -6,15 +6,11 @@ use protocol::Urgency;
 use crate::{PersonalData, Result};
 
 impl PersonalData {
-    pub(crate) async fn find_messages(&self, mut request: FindGuestMessages) -> Result<Vec<ChannelMessage>> {
-        let mut found = Vec::new();
-        request.after = self.client.shards_of("channels").map(|_| 0);
-        while request.after.is_some() {
-            let scanned = self.call(request.clone()).await?;
-            found.extend(scanned.items);
-            request.after = scanned.next;
+    pub(crate) async fn find_messages(&self, request: FindGuestMessages) -> Result<Vec<ChannelMessage>> {
+        if self.client.shards_of("channels").is_none() {
+            return Ok(Vec::new());
         }
-        Ok(found)
+        self.scan(|after| FindGuestMessages { after, ..request.clone() }).await
     }
 
     pub(crate) fn erasure_of(&self, messages: &[ChannelMessage], urgency: Urgency) -> Option<EraseMessages> {

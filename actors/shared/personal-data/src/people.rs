@@ -36,7 +36,7 @@ impl Records {
     /// The names on holds, messages and enquiries, which have no record.
     fn other_names(&self) -> Vec<&str> {
         let (records, bookings) = (self.record_ids(), self.reservation_ids());
-        let holds = self.reservations().map(|found| &found.reservation.booker);
+        let holds = self.reservations().map(|booking| &booking.reservation.booker);
         let holds = holds.filter(|booker| booker.guest_id.is_none_or(|id| !records.contains(&id)));
         let messages = self.messages.iter();
         let messages =
@@ -67,10 +67,13 @@ impl Records {
             guests.len() + reservations.len() + stray_payments.len() + messages.len() + enquiries.len()
         };
         let before = count(self);
-        let mut made: Vec<_> =
-            self.reservations().filter(|found| found.reservation.booker.owner.is(&user)).cloned().collect();
+        let mut made: Vec<_> = self
+            .reservations()
+            .filter(|booking| booking.reservation.booker.owner.is(&user))
+            .cloned()
+            .collect();
         // Whoever books while signed in may give more of the name than the account has, or less.
-        let spellings = made.iter().map(|found| &found.reservation.booker.guest.name);
+        let spellings = made.iter().map(|booking| &booking.reservation.booker.guest.name);
         let spellings =
             spellings.filter(|name| has_words(name, &account.name) || has_words(&account.name, name));
         let keys = spellings
@@ -81,22 +84,22 @@ impl Records {
         self.keep_only(keys);
         self.leaves_others = count(self) < before;
         let kept = self.reservation_ids();
-        made.retain(|found| !kept.contains(&found.reservation.id));
+        made.retain(|booking| !kept.contains(&booking.reservation.id));
         self.made_for_others = made;
     }
 
     fn keep_only(&mut self, mut keys: BTreeSet<String>) {
         let (all_records, all_bookings) = (self.record_ids(), self.reservation_ids());
-        self.guests.retain(|found| !keys_of(&found.record).is_disjoint(&keys));
-        keys.extend(self.guests.iter().flat_map(|found| keys_of(&found.record)));
+        self.guests.retain(|guest| !keys_of(&guest.record).is_disjoint(&keys));
+        keys.extend(self.guests.iter().flat_map(|guest| keys_of(&guest.record)));
         let has_name = |name: &str| !name_keys(name).is_disjoint(&keys);
         let records = self.record_ids();
-        self.reservations.retain(|found| {
-            let booker = &found.reservation.booker;
+        self.reservations.retain(|booking| {
+            let booker = &booking.reservation.booker;
             let record = booker.guest_id.filter(|id| all_records.contains(id));
-            record.map_or_else(|| has_name(&booker.guest.name), |id| records.contains(&id))
-// Only the address is erased from it.
-|| (found.is_former && self.is_own)
+            let is_named = record.map_or_else(|| has_name(&booker.guest.name), |id| records.contains(&id));
+            // Only the address is erased from a booking in which it was replaced.
+            is_named || (booking.is_former && self.is_own)
         });
         let bookings = self.reservation_ids();
         // A payment or a message goes with its booking, and by its own name only if that was not found.
@@ -112,11 +115,11 @@ impl Records {
     }
 
     fn record_ids(&self) -> BTreeSet<GuestId> {
-        self.guests.iter().map(|found| found.record.id).collect()
+        self.guests.iter().map(|guest| guest.record.id).collect()
     }
 
     fn reservation_ids(&self) -> BTreeSet<ReservationId> {
-        self.reservations.iter().map(|found| found.reservation.id).collect()
+        self.reservations.iter().map(|booking| booking.reservation.id).collect()
     }
 }
 
@@ -127,22 +130,22 @@ fn keys_of(record: &GuestRecord) -> BTreeSet<String> {
 /// The person's entries in the register, without companions, whose details are their own. The register has names as in a passport,
 /// so if "Anna Nowak" finds nobody, she is the first person in her room if that is, say, "Anna Maria Nowak". Anybody else may be her
 /// husband or her boss, for whom she has booked.
-pub(crate) fn own_registrations(found: &GuestReservation) -> Vec<Registration> {
-    if found.is_only_registered() {
-        return found.register.iter().map(|entry| entry.registration.clone()).collect();
+pub(crate) fn own_registrations(booking: &GuestReservation) -> Vec<Registration> {
+    if booking.is_only_registered() {
+        return booking.register.iter().map(|entry| entry.registration.clone()).collect();
     }
-    let booking = &found.reservation;
-    let on_room = |stay: u16| booking.stay(stay).and_then(|stay| stay.guest_name.as_deref());
-    let name = found.rooms.iter().find_map(|stay| on_room(*stay)).unwrap_or(&booking.booker.guest.name);
+    let reservation = &booking.reservation;
+    let on_room = |stay: u16| reservation.stay(stay).and_then(|stay| stay.guest_name.as_deref());
+    let name = booking.rooms.iter().find_map(|stay| on_room(*stay)).unwrap_or(&reservation.booker.guest.name);
     let with_name = |name: &str| {
-        let mut all: Vec<_> = found.register.iter().map(|entry| entry.registration.clone()).collect();
+        let mut all: Vec<_> = booking.register.iter().map(|entry| entry.registration.clone()).collect();
         all.iter_mut().for_each(|one| one.retain(|person| is_same_name(&person.name(), name)));
         all.retain(|one| !one.people.is_empty());
         all
     };
     let own = with_name(name);
     let is_own_room = |entry: &&RegisterEntry| on_room(entry.stay).is_none_or(|on| is_same_name(on, name));
-    match found.register.iter().find(is_own_room).and_then(|entry| entry.registration.people.first()) {
+    match booking.register.iter().find(is_own_room).and_then(|entry| entry.registration.people.first()) {
         Some(first) if own.is_empty() && is_part_of(name, &first.name()) => with_name(&first.name()),
         _ => own,
     }

@@ -17,7 +17,7 @@ use crate::{PersonalData, Result};
 static OWN_SEARCH: Mutex<()> = Mutex::const_new(());
 
 /// The records of one person that the caller may see.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub struct Records {
     pub(crate) subject: DataSubject,
     /// Whether the caller is that person.
@@ -41,17 +41,17 @@ pub struct Records {
 impl Records {
     /// The reservations that are the person's now.
     pub fn reservations(&self) -> impl Iterator<Item = &GuestReservation> {
-        self.reservations.iter().filter(|found| found.is_own())
+        self.reservations.iter().filter(|booking| booking.is_own())
     }
 
     /// The reservations of other people in which the person has a room, or an entry in the register.
     pub fn rooms(&self) -> impl Iterator<Item = &GuestReservation> {
-        self.reservations.iter().filter(|found| !found.is_own() && !found.is_former)
+        self.reservations.iter().filter(|booking| !booking.is_own() && !booking.is_former)
     }
 
     /// The person's guest records.
     pub fn guests(&self) -> impl Iterator<Item = &FoundGuest> {
-        self.guests.iter().filter(|found| found.part != RecordPart::Alias)
+        self.guests.iter().filter(|guest| guest.part != RecordPart::Alias)
     }
 
     /// The person's enquiries that hotels have not answered.
@@ -109,39 +109,23 @@ impl PersonalData {
             }
             false => None,
         };
-        let mut records = Records {
-            subject,
-            is_own,
-            leaves_others: false,
-            guests: Vec::new(),
-            reservations: Vec::new(),
-            made_for_others: Vec::new(),
-            payments: Vec::new(),
-            stray_payments: Vec::new(),
-            reviews: Vec::new(),
-            messages: Vec::new(),
-            enquiries: Vec::new(),
-        };
+        let mut records = Records { subject, is_own, ..Records::default() };
         self.find_at_hotels(&mut records, guest).await?;
-        for found in records.reservations.iter().filter(|found| !found.is_former) {
-            let reservation = found.reservation.id;
+        for booking in records.reservations.iter().filter(|booking| !booking.is_former) {
+            let reservation = booking.reservation.id;
             let mut payments = self.call(ListGuestPayments { reservation }).await?;
-            if !found.is_own() {
+            if !booking.is_own() {
                 let stay_of = |one: &GuestPayment| one.payment.payer?.stay();
-                payments.retain(|one| stay_of(one).is_some_and(|stay| found.rooms.contains(&stay)));
+                payments.retain(|one| stay_of(one).is_some_and(|stay| booking.rooms.contains(&stay)));
                 // It is the booker's.
                 payments.iter_mut().for_each(|one| one.email = None);
             }
             records.payments.extend(payments);
         }
         records.stray_payments = self.find_stray_payments(&records).await?;
-        let reservations = records.reservations().map(|found| found.reservation.id).collect();
-        let request = FindGuestMessages {
-            address: records.subject.address,
-            reservations,
-            retention: None,
-            after: None,
-        };
+        let reservations = records.reservations().map(|booking| booking.reservation.id).collect();
+        let address = records.subject.address;
+        let request = FindGuestMessages { address, reservations, retention: None, after: None };
         let enquiries = self.find_enquiries(&records).await?;
         records.enquiries = enquiries.into_iter().filter(|enquiry| records.covers(enquiry.hotel)).collect();
         let messages = self.find_messages(request).await?;
@@ -151,7 +135,7 @@ impl PersonalData {
             None if is_own => records.pick_owner(),
             None => {}
         }
-        let own = records.reservations().map(|found| &found.reservation);
+        let own = records.reservations().map(|booking| &booking.reservation);
         let reviewed: Vec<_> =
             own.filter(|own| own.correspondence.review.is_some()).map(|own| own.id).collect();
         for reservation in reviewed {
@@ -172,23 +156,18 @@ impl PersonalData {
         let mut reservations = Vec::new();
         for slot in slots {
             guests.extend(self.call(FindGuestRecords { slot, address, account, guest }).await?);
-            let mut after = Some(0);
-            while after.is_some() {
-                let scanned =
-                    self.call(FindGuestReservations { slot, address, account, guest, after }).await?;
-                reservations.extend(scanned.items);
-                after = scanned.next;
-            }
+            let request = |after| FindGuestReservations { slot, address, account, guest, after };
+            reservations.extend(self.scan(request).await?);
         }
-        guests.retain(|found: &FoundGuest| records.covers(found.record.hotel));
-        reservations.retain(|found: &GuestReservation| records.covers(found.reservation.hotel));
+        guests.retain(|guest: &FoundGuest| records.covers(guest.record.hotel));
+        reservations.retain(|booking: &GuestReservation| records.covers(booking.reservation.hotel));
         // Only staff can check that the person who asks is the one in the register.
         if records.is_own {
-            for entry in reservations.iter_mut().flat_map(|found| &mut found.register) {
+            for entry in reservations.iter_mut().flat_map(|booking| &mut booking.register) {
                 entry.registration.mask();
             }
         }
-        reservations.sort_by_key(|found| found.reservation.created_at());
+        reservations.sort_by_key(|booking| booking.reservation.created_at());
         (records.guests, records.reservations) = (guests, reservations);
         Ok(())
     }
@@ -199,15 +178,11 @@ impl PersonalData {
             payment.hotel.is_some_and(|hotel| records.covers(hotel))
                 && records.payments.iter().all(|known| known.payment.id != payment.id)
         };
-        let mut found = Vec::new();
+        let mut strays = Vec::new();
         for slot in self.shards("payments")? {
-            let mut after = Some(0);
-            while after.is_some() {
-                let scanned = self.call(FindGuestPayments { slot, address, after }).await?;
-                found.extend(scanned.items.into_iter().filter(is_stray));
-                after = scanned.next;
-            }
+            let payments = self.scan(|after| FindGuestPayments { slot, address, after }).await?;
+            strays.extend(payments.into_iter().filter(is_stray));
         }
-        Ok(found)
+        Ok(strays)
     }
 }

@@ -87,17 +87,17 @@ impl AttemptLimits {
                 self.counter(&["sign-in", "account", &domain::email::key(account)], rules::SIGN_IN_ACCOUNT),
             );
         }
-        self.count(self.of_sign_in(account, address), shared).await
+        self.count(self.sign_in_counter(account, address), shared).await
     }
 
     /// Treats an address as one that the account has signed in from: its owner has opened a link to set a password there. This is the
     /// way in from a new place while others are guessing.
     pub async fn trust(&self, account: &str, address: ClientAddress) {
-        self.succeeded(Attempt { own: self.of_sign_in(account, address), shared: Vec::new() }).await;
+        self.succeeded(Attempt { own: self.sign_in_counter(account, address), shared: Vec::new() }).await;
     }
 
-    fn of_sign_in(&self, account: &str, address: ClientAddress) -> AttemptCounter {
-        self.counter(&["sign-in", &domain::email::key(account), &of_client(address)], rules::SIGN_IN)
+    fn sign_in_counter(&self, account: &str, address: ClientAddress) -> AttemptCounter {
+        self.counter(&["sign-in", &domain::email::key(account), &address_key(address)], rules::SIGN_IN)
     }
 
     /// Counts an attempt to enter the code of an authenticator app, before it is checked. Only callers who know the password get
@@ -114,8 +114,8 @@ impl AttemptLimits {
     /// # Errors
     /// When it must be made later.
     pub async fn user_code(&self, address: ClientAddress) -> Result<Attempt, AttemptRefused> {
-        let own = self.counter(&["user code", &of_client(address)], rules::USER_CODE);
-        self.count(own, self.of_wide_network("user code", address, rules::USER_CODE_NETWORK)).await
+        let own = self.counter(&["user code", &address_key(address)], rules::USER_CODE);
+        self.count(own, self.wide_network("user code", address, rules::USER_CODE_NETWORK)).await
     }
 
     /// Counts an attempt to use a promotion code, before it is looked up. A code that has worked from this address is not delayed by
@@ -130,10 +130,10 @@ impl AttemptLimits {
         address: ClientAddress,
     ) -> Result<Attempt, AttemptRefused> {
         let kind = "promo code";
-        let client = of_client(address);
+        let client = address_key(address);
         let own = self.counter(&[kind, &hotel.to_string(), &code.to_uppercase(), &client], rules::PROMO_CODE);
         let mut shared = vec![self.counter(&[kind, "address", &client], rules::PROMO_CODE_ADDRESS)];
-        shared.extend(self.of_wide_network(kind, address, rules::PROMO_CODE_NETWORK));
+        shared.extend(self.wide_network(kind, address, rules::PROMO_CODE_NETWORK));
         self.count(own, shared).await
     }
 
@@ -143,7 +143,7 @@ impl AttemptLimits {
     /// # Errors
     /// When there were too many. The response is then 429 instead of 401.
     pub async fn client_failed(&self, client_id: &str, address: ClientAddress) -> Result<(), AttemptRefused> {
-        let own = self.counter(&["client", client_id, &of_client(address)], rules::CLIENT);
+        let own = self.counter(&["client", client_id, &address_key(address)], rules::CLIENT);
         let shared = self.shared("client", address, rules::CLIENT_ADDRESS, rules::CLIENT_NETWORK);
         self.count(own, shared).await.map(drop)
     }
@@ -198,8 +198,8 @@ impl AttemptLimits {
         if address.local {
             return Ok(());
         }
-        let own = self.counter(&[kind, &of_client(address)], rule);
-        self.count(own, self.of_wide_network(kind, address, network_rule)).await.map(drop)
+        let own = self.counter(&[kind, &address_key(address)], rule);
+        self.count(own, self.wide_network(kind, address, network_rule)).await.map(drop)
     }
 
     async fn count(
@@ -240,13 +240,13 @@ impl AttemptLimits {
         if address.local {
             return Vec::new();
         }
-        let mut counters = vec![self.counter(&[kind, "address", &of_client(address)], rule)];
-        counters.extend(self.of_wide_network(kind, address, network_rule));
+        let mut counters = vec![self.counter(&[kind, "address", &address_key(address)], rule)];
+        counters.extend(self.wide_network(kind, address, network_rule));
         counters
     }
 
     /// The counter of the /48 network of an IPv6 address: a site may have 65,536 networks of the size /64.
-    fn of_wide_network(&self, kind: &str, address: ClientAddress, rule: AttemptRule) -> Vec<AttemptCounter> {
+    fn wide_network(&self, kind: &str, address: ClientAddress, rule: AttemptRule) -> Vec<AttemptCounter> {
         match address.ip.map(|ip| ip.to_canonical()) {
             Some(IpAddr::V6(ip)) if !address.local => {
                 let site = Ipv6Addr::from(u128::from(ip) >> 80 << 80);
@@ -266,7 +266,7 @@ async fn own_call(credentials: &Arc<dyn Credentials>) -> Result<Call, Unavailabl
 }
 
 /// The client's address as a part of a key.
-fn of_client(address: ClientAddress) -> String {
+fn address_key(address: ClientAddress) -> String {
     match address.ip {
         Some(ip) if !address.local => network(ip).to_string(),
         Some(_) | None => "local".to_owned(),

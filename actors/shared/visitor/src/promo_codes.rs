@@ -21,9 +21,9 @@ pub async fn offers(
         None | Some("") => None,
         Some(code) => Some(limits.promo_code(request.hotel, code, address).await?),
     };
-    let found = client.call(call, request).await;
+    let offers = client.call(call, request).await;
     let exists = matches!(
-        found,
+        offers,
         Ok(_)
             | Err(Failure::Refused(Refusal::Invalid(
                 InvalidField::PromoCodeForOtherStays | InvalidField::BlockClosed
@@ -32,5 +32,5 @@ pub async fn offers(
     if let Some(attempt) = attempt.filter(|_| exists) {
         limits.succeeded(attempt).await;
     }
-    Ok(found)
+    Ok(offers)
 }

@@ -187,8 +187,8 @@ impl SignIns {
             self.proofs.open(proof, Timestamp::wall_clock()).map_err(|_| SignInError::Expired)?;
         let user = proof.user;
         let attempt = self.attempts.second_factor(&user.to_string()).await?;
-        let found = self.client.call(call, GetSecondFactor { user }).await?.ok_or(SignInError::Expired)?;
-        let used = self.use_code(call, user, &found, code).await;
+        let factor = self.client.call(call, GetSecondFactor { user }).await?.ok_or(SignInError::Expired)?;
+        let used = self.use_code(call, user, &factor, code).await;
         if matches!(used, Err(SignInError::WrongCode)) {
             failures::wrong_code(&self.client, call, user).await;
         }
@@ -211,23 +211,17 @@ impl SignIns {
     ) -> Result<(), SignInError> {
         let plain: String = code.chars().filter(char::is_ascii_alphanumeric).take(64).collect();
         let secret = self.cluster.unwrap_totp_secret(&factor.secret).ok_or(SignInError::WrongCode)?;
+        let send = |proof| self.client.call(call, UseSecondFactor { user, proof });
         if plain.len() != RECOVERY_LETTERS {
             // While the server's clock waits for a confirmation, the app may agree with either time.
             let times = [Some(Timestamp::wall_clock()), protocol::clock::doubtful_time()];
             let step = times.into_iter().flatten().find_map(|time| secret.check(&plain, time));
             let step = step.ok_or(SignInError::WrongCode)?;
-            return Ok(self
-                .client
-                .call(call, UseSecondFactor { user, proof: SecondFactorProof::Step(step) })
-                .await?);
+            return Ok(send(SecondFactorProof::Step(step)).await?);
         }
         // The stored tags are under the secret that was current when the codes were made.
         for tag in self.recovery.tags(&[&user.to_string(), &plain.to_ascii_lowercase()]) {
-            match self
-                .client
-                .call(call, UseSecondFactor { user, proof: SecondFactorProof::Recovery(tag) })
-                .await
-            {
+            match send(SecondFactorProof::Recovery(tag)).await {
                 Err(Failure::Refused(Refusal::WrongCode)) => {}
                 used => return Ok(used?),
             }
@@ -292,16 +286,16 @@ impl SignIns {
     ) -> Result<SignedIn, SignInError> {
         let challenged_at = self.challenged_at(challenge, browser).ok_or(SignInError::Expired)?;
         let request = GetPasskey { credential: credential.clone() };
-        let found = self.client.call(call, request).await?.ok_or(SignInError::WrongCode)?;
-        let NewPasskey { key, algorithm, .. } = found.passkey;
+        let stored = self.client.call(call, request).await?.ok_or(SignInError::WrongCode)?;
+        let NewPasskey { key, algorithm, .. } = stored.passkey;
         let key = PasskeyPublicKey { algorithm, der: key };
         let site = self.site.as_ref().ok_or(SignInError::WrongCode)?;
         if !site.authenticated(challenge, response, signature, &key) {
-            failures::wrong_password(&self.client, call, Some(found.user)).await;
+            failures::wrong_password(&self.client, call, Some(stored.user)).await;
             return Err(SignInError::WrongCode);
         }
         self.client.call(call, UsePasskey { credential, challenged_at }).await?;
-        let grants = self.client.call(call, GetGrants { user: found.user }).await?;
+        let grants = self.client.call(call, GetGrants { user: stored.user }).await?;
         Ok(SignedIn { grants, limited: false, with_factor: true })
     }
 
