@@ -53,7 +53,7 @@ pub(crate) fn guides(url: &str) -> Vec<Guide> {
             let name = file.strip_suffix(".md")?.to_owned();
             let source = Files::get(&file)?;
             let markdown = String::from_utf8_lossy(&source.data).replace(SAMPLE_URL, url);
-            Some(Guide::of(name, markdown))
+            Some(Guide::new(name, markdown))
         })
         .collect();
     let place = |name: &str| ORDER.iter().position(|other| *other == name).unwrap_or(ORDER.len());
@@ -67,7 +67,7 @@ impl Guide {
         format!("/docs/guides/{}", self.name)
     }
 
-    fn of(name: String, markdown: String) -> Self {
+    fn new(name: String, markdown: String) -> Self {
         let mut paragraphs = markdown.split("\n\n").map(str::trim).filter(|text| !text.is_empty());
         let title = paragraphs.clone().find_map(|text| text.strip_prefix("# "));
         let title = title.and_then(|text| text.lines().next()).unwrap_or(&name).to_owned();
@@ -84,7 +84,7 @@ mod tests {
 
     #[test]
     fn a_guide_has_a_title_and_a_summary() {
-        let guide = Guide::of("x".into(), "# Paging\n\nLists have\npages.\n\n## Next\n\nMore.".into());
+        let guide = Guide::new("x".into(), "# Paging\n\nLists have\npages.\n\n## Next\n\nMore.".into());
         assert_eq!((guide.title.as_str(), guide.summary.markdown.as_str()), ("Paging", "Lists have pages."));
         assert!(guide.html.contains("<h2 id=\"next\">"), "{}", guide.html);
     }

@@ -46,7 +46,7 @@ pub fn mount(server: edge::Server) -> Result<edge::Server, RenderError> {
 }
 
 fn site(documents: &OpenApiDocuments, kinds: &[&'static ProblemType]) -> Site {
-    let (site, complaints) = Site::of(&documents.combined(), kinds);
+    let (site, complaints) = Site::new(&documents.combined(), kinds);
     for complaint in complaints {
         tracing::warn!(complaint, "the reference of the API is incomplete");
     }

@@ -87,7 +87,7 @@ struct Home<'a> {
 impl Site {
     /// The content for a combined OpenAPI document and the problem types of the server. The second value has what is missing or
     /// wrong in the texts of problem types.
-    pub fn of(document: &Value, kinds: &[&'static ProblemType]) -> (Self, Vec<String>) {
+    pub fn new(document: &Value, kinds: &[&'static ProblemType]) -> (Self, Vec<String>) {
         let url = text(&document["servers"][0]["url"]).trim_end_matches('/').to_owned();
         let version = text(&document["info"]["version"]).to_owned();
         let description = Text::new(text(&document["info"]["description"]));

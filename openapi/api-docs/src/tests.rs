@@ -28,7 +28,7 @@ fn fixture() -> &'static Fixture {
             let kind = edge::problem_types::ALL.iter().find(|kind| kind.slug == slug).copied();
             kind.unwrap_or_else(|| Box::leak(Box::new(ProblemType { slug, title: slug, status: 409 })))
         });
-        let (site, complaints) = Site::of(&document, &kinds.collect::<Vec<_>>());
+        let (site, complaints) = Site::new(&document, &kinds.collect::<Vec<_>>());
         Fixture { site, complaints, renderer: renderer(&assets().1).unwrap(), document }
     })
 }

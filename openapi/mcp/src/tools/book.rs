@@ -5,8 +5,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 use super::offer_id::OfferId;
-use super::reservation::{Reservation, Stored, StoredPage};
-use super::{Call, Effect, hotel};
+use super::reservation::{Reservation, Stored};
+use super::{Call, Effect, Page, hotel};
 use crate::endpoint::Visit;
 use crate::money::Money;
 use crate::problem::Failed;
@@ -93,9 +93,9 @@ impl ReserveRoom {
     /// The offer as it is now.
     async fn fresh(visit: &Visit, offer: &OfferId) -> Result<hotel::OfferItem, Failed> {
         let OfferId { hotel_id, check_in, check_out, guests, rooms, options, .. } = offer.clone();
-        let found =
+        let page =
             hotel::offers(visit, &hotel_id, check_in, check_out, Some(guests), Some(rooms), &options).await?;
-        found.items.into_iter().find(|item| item.has_rooms_of(offer)).ok_or_else(|| {
+        page.items.into_iter().find(|item| item.has_rooms_of(offer)).ok_or_else(|| {
             Failed::new(
                 "Nothing was reserved: this room is no longer available.",
                 "Call list_offers again, and tell the guest what is available now.",
@@ -123,10 +123,10 @@ impl ReserveRoom {
         };
         let mut query = first.to_vec();
         loop {
-            let page: StoredPage = visit.api.get(&["v1", "reservations"], &query).await?;
+            let page: Page<Stored> = visit.api.get(&["v1", "reservations"], &query).await?;
             match (page.items.into_iter().find(is_same), page.next_cursor) {
                 (None, Some(cursor)) => query = [&first[..], &[("cursor", cursor)]].concat(),
-                (found, _) => return Ok(found),
+                (held, _) => return Ok(held),
             }
         }
     }

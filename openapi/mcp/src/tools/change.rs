@@ -4,8 +4,8 @@ use rmcp::schemars::{self, JsonSchema};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use super::hotel::{OfferItem, OfferPage};
-use super::{Call, Effect, reservation};
+use super::hotel::OfferItem;
+use super::{Call, Effect, Page, reservation};
 use crate::endpoint::Visit;
 use crate::money::Money;
 use crate::problem::Failed;
@@ -111,23 +111,19 @@ impl Call for ChangeDates {
             ("check_out", self.check_out),
             ("reservation_id", booked.id.clone()),
         ];
-        let found: OfferPage = visit.api.get(&["v1", "hotels", &booked.hotel_id, "offers"], &query).await?;
+        let page: Page<OfferItem> =
+            visit.api.get(&["v1", "hotels", &booked.hotel_id, "offers"], &query).await?;
         // Different rooms have one offer, with the rate plans that they are booked at.
         let is_as_booked =
             |offer: &OfferItem| offer.parts.is_some() || offer.rate_plan_id == booked.rate_plan_id;
-        let Some(offer) = found.items.into_iter().find(is_as_booked) else {
+        let Some(offer) = page.items.into_iter().find(is_as_booked) else {
             return Err(Failed::new(
                 "Nothing has changed: these rooms are not available for these dates.",
                 "Try other dates.",
             ));
         };
-        change(
-            visit,
-            &["v1", "reservations", &booked.id, "change"],
-            json!({ "offer": offer.offer }),
-            self.agreed_cost,
-        )
-        .await
+        let path = ["v1", "reservations", &booked.id, "change"];
+        change(visit, &path, json!({ "offer": offer.offer }), self.agreed_cost).await
     }
 }
 

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use super::offer_id::{self, OfferId, Options, Part};
 use super::terms::{Cancellation, PaymentTerms};
-use super::{Call, Effect};
+use super::{Call, Effect, Page};
 use crate::endpoint::Visit;
 use crate::money::Money;
 use crate::problem::Failed;
@@ -159,11 +159,6 @@ struct Offer {
     payment: String,
 }
 
-#[derive(Deserialize)]
-pub(super) struct OfferPage {
-    pub items: Vec<OfferItem>,
-}
-
 /// An offer of the REST API.
 #[derive(Deserialize)]
 pub(super) struct OfferItem {
@@ -221,9 +216,9 @@ impl Call for ListOffers {
             promo_code: promo_code.unwrap_or_default().trim().to_owned(),
             extras: extras.into_iter().map(extra).collect::<Vec<_>>().join(","),
         };
-        let found = offers(visit, &hotel_id, check_in, check_out, guests, rooms, &options).await?;
-        let time_zone = found.items.first().map(|item| item.time_zone.clone());
-        let offers = found.items.into_iter().map(|item| item.shown(&hotel_id, &options)).collect();
+        let page = offers(visit, &hotel_id, check_in, check_out, guests, rooms, &options).await?;
+        let time_zone = page.items.first().map(|item| item.time_zone.clone());
+        let offers = page.items.into_iter().map(|item| item.shown(&hotel_id, &options)).collect();
         Ok(Offers { offers, time_zone })
     }
 }
@@ -236,7 +231,7 @@ pub(super) async fn offers(
     guests: Option<u16>,
     rooms: Option<u16>,
     options: &Options,
-) -> Result<OfferPage, Failed> {
+) -> Result<Page<OfferItem>, Failed> {
     let mut query = vec![("check_in", check_in), ("check_out", check_out)];
     query.extend(guests.map(|guests| ("guests", guests.to_string())));
     query.extend(rooms.map(|rooms| ("rooms", rooms.to_string())));

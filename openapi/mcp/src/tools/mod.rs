@@ -10,15 +10,13 @@ mod schema;
 mod search;
 mod terms;
 
-use std::future::Future;
-
 use futures::FutureExt;
 use futures::future::BoxFuture;
 use rmcp::handler::server::common::{schema_for_input, schema_for_output};
 use rmcp::model::{JsonObject, Tool, ToolAnnotations};
 use rmcp::schemars::JsonSchema;
-use serde::Serialize;
 use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::Settings;
@@ -47,6 +45,13 @@ trait Call: DeserializeOwned + JsonSchema + Send + 'static {
     type Reply: Serialize + JsonSchema + 'static;
 
     fn call(self, visit: &Visit) -> impl Future<Output = Result<Self::Reply, Failed>> + Send;
+}
+
+/// A page of a list of the REST API.
+#[derive(Deserialize)]
+struct Page<T> {
+    items: Vec<T>,
+    next_cursor: Option<String>,
 }
 
 /// A tool in the list.

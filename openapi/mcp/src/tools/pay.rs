@@ -159,9 +159,8 @@ impl Call for GetPaymentLink {
         let change = held.change.filter(|change| change.status == "awaiting_payment");
         let due = change.map_or(held.payment.due_now, |change| change.payable);
         if held.status != Status::Held && due.amount == 0 {
-            let status = held.status.name();
             return Err(Failed::new(
-                format!("There is nothing to pay: the reservation is `{status}`."),
+                format!("There is nothing to pay: the reservation is `{}`.", held.status),
                 "Read it with get_reservation.",
             ));
         }

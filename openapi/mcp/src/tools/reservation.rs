@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 use super::terms::{Cancellation, PaymentTerms};
-use super::{Call, Effect};
+use super::{Call, Effect, Page};
 use crate::endpoint::Visit;
 use crate::money::Money;
 use crate::problem::Failed;
@@ -73,8 +73,9 @@ struct Refund {
     status: String,
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, Serialize, JsonSchema, strum::Display)]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case")]
 #[schemars(inline)]
 pub(super) enum Status {
     /// Reserved and not paid yet.
@@ -88,12 +89,6 @@ pub(super) enum Status {
     Cancelled,
     /// The guest did not arrive.
     NoShow,
-}
-
-impl Status {
-    pub fn name(self) -> String {
-        json!(self).as_str().unwrap_or_default().to_owned()
-    }
 }
 
 #[derive(Debug, Serialize, JsonSchema)]
@@ -164,10 +159,6 @@ impl Stored {
     /// With the name of the hotel, which is absent if it is not on sale any more.
     pub async fn shown(self, visit: &Visit) -> Reservation {
         let hotel: Option<Named> = visit.api.get(&["v1", "search", "hotels", &self.hotel_id], &[]).await.ok();
-        self.with_hotel(hotel.map(|hotel| hotel.name))
-    }
-
-    fn with_hotel(self, hotel: Option<String>) -> Reservation {
         let can_be_cancelled = self.can_be_cancelled();
         Reservation {
             refund_if_cancelled_now: can_be_cancelled.then(|| self.refund_now()),
@@ -180,7 +171,7 @@ impl Stored {
             reservation_id: self.id,
             booking_number: self.booking_number,
             status: self.status,
-            hotel,
+            hotel: hotel.map(|hotel| hotel.name),
             hotel_id: self.hotel_id,
             room: format!("{}, {}", self.room_type_name, self.rate_plan_name),
             check_in: self.check_in,
@@ -243,12 +234,6 @@ pub(super) struct Reservations {
     next_cursor: Option<String>,
 }
 
-#[derive(Deserialize)]
-pub(super) struct StoredPage {
-    pub items: Vec<Stored>,
-    pub next_cursor: Option<String>,
-}
-
 impl Call for ListReservations {
     const NAME: &'static str = "list_reservations";
     const TITLE: &'static str = "List reservations";
@@ -258,14 +243,14 @@ impl Call for ListReservations {
 
     async fn call(self, visit: &Visit) -> Result<Reservations, Failed> {
         let parameters = [
-            ("status", self.status.map(Status::name)),
+            ("status", self.status.map(|status| status.to_string())),
             ("check_in_from", self.check_in_from),
             ("check_in_to", self.check_in_to),
             ("cursor", self.cursor),
             ("limit", Some("10".to_owned())),
         ];
         let query: Vec<_> = parameters.into_iter().filter_map(|(name, value)| Some((name, value?))).collect();
-        let page: StoredPage = visit.api.get(&["v1", "reservations"], &query).await?;
+        let page: Page<Stored> = visit.api.get(&["v1", "reservations"], &query).await?;
         let mut reservations = Vec::new();
         for stored in page.items {
             reservations.push(stored.shown(visit).await);

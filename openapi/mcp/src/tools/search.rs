@@ -3,7 +3,7 @@
 use rmcp::schemars::{self, JsonSchema};
 use serde::{Deserialize, Serialize};
 
-use super::{Call, Effect};
+use super::{Call, Effect, Page};
 use crate::endpoint::Visit;
 use crate::money::{Money, minor_units};
 use crate::problem::Failed;
@@ -35,11 +35,6 @@ struct City {
     hotel_count: u32,
 }
 
-#[derive(Deserialize)]
-struct Page<T> {
-    items: Vec<T>,
-}
-
 impl Call for SearchCities {
     const NAME: &'static str = "search_cities";
     const TITLE: &'static str = "Search cities";
@@ -50,8 +45,8 @@ impl Call for SearchCities {
 
     async fn call(self, visit: &Visit) -> Result<Cities, Failed> {
         let query = [("q", self.query), ("limit", "5".to_owned())];
-        let found: Page<City> = visit.api.get(&["v1", "cities"], &query).await?;
-        Ok(Cities { cities: found.items })
+        let page: Page<City> = visit.api.get(&["v1", "cities"], &query).await?;
+        Ok(Cities { cities: page.items })
     }
 }
 
@@ -94,8 +89,8 @@ impl Call for SearchDestinations {
 
     async fn call(self, visit: &Visit) -> Result<Destinations, Failed> {
         let query = [("q", self.query), ("limit", "8".to_owned())];
-        let found: Page<Destination> = visit.api.get(&["v1", "destinations"], &query).await?;
-        Ok(Destinations { destinations: found.items })
+        let page: Page<Destination> = visit.api.get(&["v1", "destinations"], &query).await?;
+        Ok(Destinations { destinations: page.items })
     }
 }
 
@@ -150,8 +145,9 @@ pub(super) struct SearchHotels {
     cursor: Option<String>,
 }
 
-#[derive(Debug, Clone, Copy, Deserialize, Serialize, JsonSchema)]
+#[derive(Debug, Clone, Copy, Deserialize, Serialize, JsonSchema, strum::Display)]
 #[serde(rename_all = "lowercase")]
+#[strum(serialize_all = "lowercase")]
 #[schemars(inline)]
 enum Sort {
     Recommended,
@@ -254,12 +250,12 @@ impl Call for SearchHotels {
                 query.push(("max_price", minor_units(max_price, &hotel.from_price.currency).to_string()));
             }
         }
-        let found: HotelList = visit.api.get(&["v1", "search", "hotels"], &query).await?;
+        let page: HotelList = visit.api.get(&["v1", "search", "hotels"], &query).await?;
         Ok(Hotels {
-            city: found.searched_city.or(found.searched_region).map(|place| place.name),
-            nearby: found.nearby.map(|items| items.into_iter().map(HotelFound::from).collect()),
-            hotels: found.items.into_iter().map(HotelFound::from).collect(),
-            next_cursor: found.next_cursor,
+            city: page.searched_city.or(page.searched_region).map(|place| place.name),
+            nearby: page.nearby.map(|items| items.into_iter().map(HotelFound::from).collect()),
+            hotels: page.items.into_iter().map(HotelFound::from).collect(),
+            next_cursor: page.next_cursor,
         })
     }
 }
@@ -268,12 +264,6 @@ impl SearchHotels {
     /// The query without the price.
     fn query(&self) -> Vec<(&'static str, String)> {
         let joined = |list: Vec<String>| (!list.is_empty()).then(|| list.join(","));
-        let sort = self.sort.map(|sort| match sort {
-            Sort::Recommended => "recommended",
-            Sort::Price => "price",
-            Sort::Rating => "rating",
-            Sort::Distance => "distance",
-        });
         let parameters = [
             ("city", self.city.clone()),
             ("near", self.near.clone()),
@@ -286,7 +276,7 @@ impl SearchHotels {
             ("rooms", self.rooms.map(|rooms| rooms.to_string())),
             ("stars", joined(self.stars.iter().map(u8::to_string).collect())),
             ("amenities", joined(self.amenities.clone())),
-            ("sort", sort.map(str::to_owned)),
+            ("sort", self.sort.map(|sort| sort.to_string())),
             ("limit", Some(self.limit.unwrap_or(5).min(20).to_string())),
             ("cursor", self.cursor.clone()),
         ];
