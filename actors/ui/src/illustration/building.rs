@@ -5,7 +5,7 @@ use super::colour::Colour;
 use super::light::Light;
 use super::opening::Panes;
 use super::rng::Rng;
-use super::style::{GroundFloor, Roof, Style, Window};
+use super::style::{Style, Window};
 use super::{opening, roof};
 
 /// Draws the building with its left wall at `x`, standing on `street`.
@@ -16,7 +16,7 @@ pub(super) fn draw(canvas: &mut Canvas, rng: &mut Rng, style: &Style, light: &Li
     roof::behind(canvas, rng, style, light, x, top);
     canvas.rect(x, top, w, style.eaves(), wall);
     // Shade on one side gives the wall depth.
-    canvas.faint(0.07, |canvas| canvas.rect(x + w * 0.72, top, w * 0.28, style.eaves(), Colour::of(0)));
+    canvas.faint(0.07, |canvas| canvas.rect(x + w * 0.72, top, w * 0.28, style.eaves(), Colour::rgb(0)));
     if style.quoins {
         quoins(canvas, style, light, x, top, street);
     }
@@ -26,7 +26,7 @@ pub(super) fn draw(canvas: &mut Canvas, rng: &mut Rng, style: &Style, light: &Li
         ivy(canvas, rng, light, x, street, style.eaves());
     }
     roof::above(canvas, rng, style, light, x, top);
-    ground_floor(canvas, rng, style, light, x, street);
+    opening::ground_floor(canvas, rng, style, light, x, street);
     if style.sign {
         sign(canvas, style, light, x + w, street - style.ground_height - 4.0);
     }
@@ -62,7 +62,7 @@ fn upper_windows(canvas: &mut Canvas, rng: &mut Rng, style: &Style, light: &Ligh
         let base = street - style.ground_height - floor as f32 * style.floor - style.floor;
         let noble = floor == 0 && style.balconies;
         for bay in 0..style.bays {
-            let middle = x + Style::MARGIN + (bay as f32 + 0.5) * style.bay;
+            let middle = style.bay_middle(x, bay);
             let sill = panes.place(canvas, rng, light, middle, base + style.floor);
             if noble || (style.balconies && style.window == Window::French && bay == style.door_bay()) {
                 opening::balcony(canvas, style, light, middle, sill);
@@ -76,41 +76,17 @@ fn upper_windows(canvas: &mut Canvas, rng: &mut Rng, style: &Style, light: &Ligh
     }
 }
 
-fn ground_floor(canvas: &mut Canvas, rng: &mut Rng, style: &Style, light: &Light, x: f32, street: f32) {
-    let height = style.ground_height;
-    for bay in 0..style.bays {
-        let middle = x + Style::MARGIN + (bay as f32 + 0.5) * style.bay;
-        if bay == style.door_bay() {
-            continue;
-        }
-        let lit = light.lamps && rng.chance(0.75);
-        match style.ground_floor {
-            GroundFloor::Awnings => {
-                opening::shop_window(canvas, style, light, middle, street, lit);
-                opening::awning(canvas, style, light, middle, street - height + 8.0);
-            }
-            GroundFloor::Arcade => opening::arch_window(canvas, style, light, middle, street, lit),
-            GroundFloor::Parlour => opening::parlour_window(canvas, style, light, middle, street, lit),
-        }
-    }
-    let middle = x + Style::MARGIN + (style.door_bay() as f32 + 0.5) * style.bay;
-    opening::door(canvas, style, light, middle, street);
-    for side in [-1.0, 1.0] {
-        opening::topiary(canvas, rng, light, middle + side * (style.bay * 0.5 - 3.0), street);
-    }
-}
-
 /// Draws a blade sign at the wall's edge, lit by a lamp at night.
 fn sign(canvas: &mut Canvas, style: &Style, light: &Light, edge: f32, y: f32) {
     let tall = 62.0f32.min(style.eaves() - style.ground_height - 8.0);
     let top = y - tall;
-    canvas.rect(edge, top + 6.0, 5.0, 1.6, light.on(Colour::of(0x3a_3532)));
-    canvas.rect(edge, y - 8.0, 5.0, 1.6, light.on(Colour::of(0x3a_3532)));
+    canvas.rect(edge, top + 6.0, 5.0, 1.6, light.on_rgb(0x3a_3532));
+    canvas.rect(edge, y - 8.0, 5.0, 1.6, light.on_rgb(0x3a_3532));
     if light.lamps {
-        canvas.glow(edge + 11.0, top + tall / 2.0, 34.0, Colour::of(0xff_d490));
+        canvas.glow(edge + 11.0, top + tall / 2.0, 34.0, Colour::rgb(0xff_d490));
     }
     canvas.plate(edge + 4.0, top, 14.0, tall, 2.5, light.on(style.accent));
-    let ink = if light.lamps { Colour::of(0xff_e7b4) } else { light.on(Colour::of(0xf7_eedc)) };
+    let ink = if light.lamps { Colour::rgb(0xff_e7b4) } else { light.on_rgb(0xf7_eedc) };
     let step = tall / 5.4;
     let letters = [
         "v6m0 -3h4.4m0 -3v6",
@@ -135,20 +111,7 @@ fn ivy(canvas: &mut Canvas, rng: &mut Rng, light: &Light, x: f32, street: f32, e
             x + rng.between(-2.0, 15.0 * (1.0 - up) + 3.0),
             y,
             rng.between(3.0, 6.5),
-            light.on(Colour::of(green)),
+            light.on_rgb(green),
         );
-    }
-}
-
-/// The height of the roof above the eaves.
-pub(super) fn rise(style: &Style) -> f32 {
-    match style.roof {
-        Roof::Mansard => 46.0,
-        Roof::Hip => 36.0,
-        Roof::Pediment => 44.0,
-        Roof::Balustrade => 22.0,
-        Roof::Stepped | Roof::Gable => style.width() * 0.36,
-        Roof::Tower => 84.0,
-        Roof::Terrace => 26.0,
     }
 }

@@ -37,13 +37,10 @@ impl Canvas {
     /// An empty picture that shows this part of the plane.
     pub fn view(x: f32, y: f32, width: f32, height: f32) -> Self {
         let mut out = String::with_capacity(12_000);
+        let [left, top, w, h] = [x, y, width, height].map(Short);
         let _ = write!(
             out,
-            r#"<svg xmlns="http://www.w3.org/2000/svg" viewBox="{x} {y} {w} {h}" width="{w}" height="{h}" preserveAspectRatio="xMidYMax slice">"#,
-            x = Short(x),
-            y = Short(y),
-            w = Short(width),
-            h = Short(height)
+            r#"<svg xmlns="http://www.w3.org/2000/svg" viewBox="{left} {top} {w} {h}" width="{w}" height="{h}" preserveAspectRatio="xMidYMax slice">"#
         );
         Self { out, names: 0, edges: (x, x + width), open: None }
     }
@@ -104,13 +101,9 @@ impl Canvas {
         if self.hides(x, x + w) {
             return;
         }
+        let [x, y, w, h, r] = [x, y, w.max(0.0), h.max(0.0), radius].map(Short);
         self.shape(format_args!(
-            r#"<rect x="{}" y="{}" width="{}" height="{}" rx="{}" fill="{fill}"/>"#,
-            Short(x),
-            Short(y),
-            Short(w.max(0.0)),
-            Short(h.max(0.0)),
-            Short(radius)
+            r#"<rect x="{x}" y="{y}" width="{w}" height="{h}" rx="{r}" fill="{fill}"/>"#
         ));
     }
 
@@ -136,15 +129,8 @@ impl Canvas {
             return;
         }
         let r = w / 2.0;
-        self.shape(format_args!(
-            r#"<path d="M{} {}v{}a{r} {r} 0 0 1 {} 0v{}z" fill="{fill}"/>"#,
-            Short(x),
-            Short(y + h),
-            Short(r - h),
-            Short(w),
-            Short(h - r),
-            r = Short(r)
-        ));
+        let [x, y, up, w, down, r] = [x, y + h, r - h, w, h - r, r].map(Short);
+        self.shape(format_args!(r#"<path d="M{x} {y}v{up}a{r} {r} 0 0 1 {w} 0v{down}z" fill="{fill}"/>"#));
     }
 
     /// Draws a circle.
@@ -152,12 +138,8 @@ impl Canvas {
         if self.hides(x - r, x + r) {
             return;
         }
-        self.shape(format_args!(
-            r#"<circle cx="{}" cy="{}" r="{}" fill="{fill}"/>"#,
-            Short(x),
-            Short(y),
-            Short(r)
-        ));
+        let [x, y, r] = [x, y, r].map(Short);
+        self.shape(format_args!(r#"<circle cx="{x}" cy="{y}" r="{r}" fill="{fill}"/>"#));
     }
 
     /// Draws an ellipse.
@@ -165,13 +147,8 @@ impl Canvas {
         if self.hides(x - rx, x + rx) {
             return;
         }
-        self.shape(format_args!(
-            r#"<ellipse cx="{}" cy="{}" rx="{}" ry="{}" fill="{fill}"/>"#,
-            Short(x),
-            Short(y),
-            Short(rx),
-            Short(ry)
-        ));
+        let [x, y, rx, ry] = [x, y, rx, ry].map(Short);
+        self.shape(format_args!(r#"<ellipse cx="{x}" cy="{y}" rx="{rx}" ry="{ry}" fill="{fill}"/>"#));
     }
 
     /// Draws the glow around a lamp.
@@ -180,11 +157,9 @@ impl Canvas {
             return;
         }
         for (share, opacity) in [(1.0, 0.10), (0.6, 0.16), (0.3, 0.3)] {
+            let [x, y, r] = [x, y, r * share].map(Short);
             self.shape(format_args!(
-                r#"<circle cx="{}" cy="{}" r="{}" fill="{fill}" opacity="{opacity}"/>"#,
-                Short(x),
-                Short(y),
-                Short(r * share)
+                r#"<circle cx="{x}" cy="{y}" r="{r}" fill="{fill}" opacity="{opacity}"/>"#
             ));
         }
     }

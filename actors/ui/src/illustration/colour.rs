@@ -7,7 +7,7 @@ pub(super) struct Colour(u8, u8, u8);
 
 impl Colour {
     /// The colour of a number such as `0xfbf7f0`.
-    pub const fn of(rgb: u32) -> Self {
+    pub const fn rgb(rgb: u32) -> Self {
         Self((rgb >> 16) as u8, (rgb >> 8) as u8, rgb as u8)
     }
 
@@ -21,11 +21,11 @@ impl Colour {
 
     /// Mixes in a share of warm white.
     pub fn lighter(self, share: f32) -> Self {
-        self.mix(Self::of(0xff_fdf6), share)
+        self.mix(Self::rgb(0xff_fdf6), share)
     }
 
     /// Mixes in a share of warm black.
     pub fn darker(self, share: f32) -> Self {
-        self.mix(Self::of(0x2a_2420), share)
+        self.mix(Self::rgb(0x2a_2420), share)
     }
 }

@@ -16,7 +16,7 @@ pub(super) fn tree(
     street: f32,
     far: f32,
 ) {
-    let tone = |rgb: u32| light.far(Colour::of(rgb), far);
+    let tone = |rgb: u32| light.far(Colour::rgb(rgb), far);
     match (climate, rng.below(3)) {
         (Climate::Tropical, 0 | 1) => palm(canvas, rng, &tone, x, street),
         (Climate::Tropical, _) | (Climate::Temperate, _) => round(canvas, rng, &tone, x, street),
@@ -127,13 +127,13 @@ fn birch(canvas: &mut Canvas, rng: &mut Rng, tone: &dyn Fn(u32) -> Colour, x: f3
 
 /// Draws a street lamp.
 pub(super) fn lamp(canvas: &mut Canvas, light: &Light, x: f32, street: f32) {
-    let iron = light.on(Colour::of(0x33_3634));
+    let iron = light.on_rgb(0x33_3634);
     canvas.rect(x - 1.2, street - 66.0, 2.4, 66.0, iron);
     canvas.rect(x - 3.0, street - 5.0, 6.0, 5.0, iron);
     if light.lamps {
-        canvas.glow(x, street - 72.0, 34.0, Colour::of(0xff_d28a));
+        canvas.glow(x, street - 72.0, 34.0, Colour::rgb(0xff_d28a));
     }
-    let glass = if light.lamps { Colour::of(0xff_eabc) } else { light.on(Colour::of(0xe6_dfcf)) };
+    let glass = if light.lamps { Colour::rgb(0xff_eabc) } else { light.on_rgb(0xe6_dfcf) };
     canvas.poly(
         &[
             (x - 4.6, street - 77.0),

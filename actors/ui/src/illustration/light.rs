@@ -4,6 +4,8 @@ use super::canvas::Canvas;
 use super::colour::Colour;
 use super::rng::Rng;
 
+pub(super) const LAMP: Colour = Colour::rgb(0xff_d98c);
+
 /// The light at an hour.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Light {
@@ -42,12 +44,22 @@ impl Light {
             _ => 0.4,
         };
         let lamps = !(7..=16).contains(&hour);
-        Self { sky: sky.map(Colour::of), lit, lamps, tint: Colour::of(tint), shade, hour }
+        Self { sky: sky.map(Colour::rgb), lit, lamps, tint: Colour::rgb(tint), shade, hour }
     }
 
     /// The colour of a surface in this light.
     pub fn on(&self, colour: Colour) -> Colour {
         colour.mix(self.tint, self.shade)
+    }
+
+    /// The same for a number such as `0xfbf7f0`.
+    pub fn on_rgb(&self, rgb: u32) -> Colour {
+        self.on(Colour::rgb(rgb))
+    }
+
+    /// The colour of a window: that of a lamp if it is lit.
+    pub fn pane(&self, lit: bool) -> Colour {
+        if lit { LAMP } else { self.glass() }
     }
 
     /// The colour of a distant surface (0 near, 1 at the horizon). Distance mixes in the colour of the sky.
@@ -58,10 +70,10 @@ impl Light {
     /// The colour of an unlit window.
     pub fn glass(&self) -> Colour {
         match self.hour {
-            8..=16 => Colour::of(0x6f_8792),
-            6 | 7 | 17 | 18 => Colour::of(0x64_7384),
-            19 | 20 => Colour::of(0x2e_3654),
-            _ => Colour::of(0x1a_2439),
+            8..=16 => Colour::rgb(0x6f_8792),
+            6 | 7 | 17 | 18 => Colour::rgb(0x64_7384),
+            19 | 20 => Colour::rgb(0x2e_3654),
+            _ => Colour::rgb(0x1a_2439),
         }
     }
 
@@ -89,15 +101,15 @@ impl Light {
                     rng.between(0.0, w),
                     rng.between(0.0, h * 0.6),
                     rng.between(0.5, 1.3),
-                    Colour::of(star),
+                    Colour::rgb(star),
                 );
             }
-            canvas.circle(x, y, 17.0, Colour::of(0xf6_ecc9));
+            canvas.circle(x, y, 17.0, Colour::rgb(0xf6_ecc9));
             canvas.circle(x + 7.0, y - 4.0, 15.0, self.sky[0].mix(self.sky[1], 0.25));
         } else {
             let (sun, low) =
                 if self.hour < 17 && self.hour > 7 { (0xff_f6d8, 0.0) } else { (0xff_d9a0, h * 0.3) };
-            canvas.circle(x, y + low, 21.0, Colour::of(sun));
+            canvas.circle(x, y + low, 21.0, Colour::rgb(sun));
             self.clouds(canvas, rng, w, h);
             if rng.chance(0.6) {
                 let up = h * rng.between(0.12, 0.3);
@@ -123,7 +135,7 @@ impl Light {
         for _ in 0..3 {
             let x = x + rng.between(-30.0, 30.0);
             let y = y + rng.between(-12.0, 12.0);
-            canvas.stroke(&format!("M{x:.0} {y:.0}q4 -5 7 0q3 -5 7 0"), 1.2, self.on(Colour::of(0x5c_6468)));
+            canvas.stroke(&format!("M{x:.0} {y:.0}q4 -5 7 0q3 -5 7 0"), 1.2, self.on_rgb(0x5c_6468));
         }
     }
 }

@@ -53,30 +53,23 @@ impl Scene {
         let (w, h) = if self.wide { (1280.0, 420.0) } else { (640.0, 400.0) };
         let light = Light::at(self.hour);
         let climate = Climate::at(self.latitude);
-        let size = Size::of(self.population);
-        let terrain = Terrain { width: w, street: h - 34.0, climate };
-        let style = Style::of(&mut Rng::of(self.id, 1), self.stars, climate);
-        let mut around = Rng::of(self.id, 2);
+        let size = Size::from_population(self.population);
+        let style = Style::random(&mut Rng::new(self.id, 1), self.stars, climate);
+        let mut around = Rng::new(self.id, 2);
         let x = (w - style.width()) / 2.0 + around.between(-0.04, 0.04) * w;
         let free = (x, x + style.width());
+        let terrain = Terrain { width: w, street: h - 34.0, climate, free };
 
         // Zoom in on small buildings, so that each fills its picture.
-        let near = ((style.eaves() + building::rise(&style) + 96.0) / h)
-            .clamp(if self.wide { 0.8 } else { 0.62 }, 1.0);
+        let near = ((style.eaves() + style.rise() + 96.0) / h).clamp(if self.wide { 0.8 } else { 0.62 }, 1.0);
         let left = (x + style.width() / 2.0 - w * near / 2.0).clamp(0.0, w - w * near);
         let mut canvas = Canvas::view(left, h - h * near, w * near, h * near);
-        light.draw_sky(&mut canvas, &mut Rng::of(self.id, 3), w, h);
-        town::draw(&mut canvas, &mut around, size, &light, terrain, free);
+        light.draw_sky(&mut canvas, &mut Rng::new(self.id, 3), w, h);
+        town::draw(&mut canvas, &mut around, size, &light, terrain);
         town::pavement(&mut canvas, &light, terrain, size, h);
-        building::draw(
-            &mut canvas,
-            &mut Rng::of(self.id, 4 + u64::from(self.hour)),
-            &style,
-            &light,
-            x,
-            terrain.street,
-        );
-        let mut planted = Rng::of(self.id, 40);
+        let mut details = Rng::new(self.id, 4 + u64::from(self.hour));
+        building::draw(&mut canvas, &mut details, &style, &light, x, terrain.street);
+        let mut planted = Rng::new(self.id, 40);
         let trees = match size {
             Size::Village => 4,
             Size::Town | Size::City => 3,

@@ -2,12 +2,11 @@
 
 use super::canvas::Canvas;
 use super::colour::Colour;
-use super::light::Light;
+use super::light::{LAMP, Light};
 use super::rng::Rng;
-use super::style::{Style, Window};
+use super::style::{GroundFloor, Style, Window};
 
-const LAMP: Colour = Colour::of(0xff_d98c);
-const IRON: Colour = Colour::of(0x37_3533);
+const IRON: Colour = Colour::rgb(0x37_3533);
 
 /// Symbols for a building's upper windows: dark, lit, and lit behind a curtain.
 pub(super) struct Panes {
@@ -29,14 +28,14 @@ impl Panes {
             Window::Arched => (style.floor * 0.64, style.floor * 0.18),
             Window::French => (style.floor * 0.70, style.floor * 0.08),
         };
-        let glow = Colour::of(0xff_d07a);
+        let glow = Colour::rgb(0xff_d07a);
         let mut make = |fill: Colour, curtain: Option<Colour>| {
             canvas.define(|canvas| pane(canvas, style, light, width, height, fill, curtain))
         };
         Self {
             dark: make(light.glass(), None),
             lit: make(LAMP, None),
-            curtain: make(glow, Some(Colour::of(0xe9_a95c))),
+            curtain: make(glow, Some(Colour::rgb(0xe9_a95c))),
             width,
             height,
             sill,
@@ -85,7 +84,7 @@ fn pane(
         None if fill != LAMP => canvas.faint(0.16, |canvas| {
             canvas.poly(
                 &[(0.0, h * 0.75), (0.0, h * 0.35), (w, 0.12 * h), (w, h * 0.5)],
-                Colour::of(0xff_ffff),
+                Colour::rgb(0xff_ffff),
             );
         }),
         None => {}
@@ -116,8 +115,8 @@ fn pane(
 
 /// Draws a plain window.
 pub(super) fn glass(canvas: &mut Canvas, light: &Light, x: f32, y: f32, w: f32, h: f32, lit: bool) {
-    canvas.rect(x, y, w, h, if lit { LAMP } else { light.glass() });
-    canvas.faint(0.75, |canvas| canvas.rect(x + w / 2.0 - 0.6, y, 1.2, h, light.on(Colour::of(0xf0_e9dc))));
+    canvas.rect(x, y, w, h, light.pane(lit));
+    canvas.faint(0.75, |canvas| canvas.rect(x + w / 2.0 - 0.6, y, 1.2, h, light.on_rgb(0xf0_e9dc)));
 }
 
 /// Draws an iron balcony in front of a window.
@@ -138,34 +137,59 @@ pub(super) fn balcony(canvas: &mut Canvas, style: &Style, light: &Light, middle:
 
 /// Draws a flower box on a sill.
 pub(super) fn flower_box(canvas: &mut Canvas, rng: &mut Rng, light: &Light, middle: f32, sill: f32, w: f32) {
-    canvas.rect(middle - w / 2.0, sill, w, 3.6, light.on(Colour::of(0x7b_5a44)));
+    canvas.rect(middle - w / 2.0, sill, w, 3.6, light.on_rgb(0x7b_5a44));
     let bloom = rng.pick(&[0xc9_4f4a, 0xe0_8a9a, 0xe9_b64f, 0xf3_eee4]);
     let mut x = middle - w / 2.0 + 2.0;
     while x < middle + w / 2.0 {
-        canvas.circle(x, sill - 1.0, 2.3, light.on(Colour::of(0x4f_7350)));
-        canvas.circle(x + 1.0, sill - 2.4, 1.3, light.on(Colour::of(bloom)));
+        canvas.circle(x, sill - 1.0, 2.3, light.on_rgb(0x4f_7350));
+        canvas.circle(x + 1.0, sill - 2.4, 1.3, light.on_rgb(bloom));
         x += 3.8;
     }
 }
 
 /// Draws a cat on a sill.
 pub(super) fn cat(canvas: &mut Canvas, x: f32, sill: f32) {
-    let fur = Colour::of(0x2b_2624);
+    let fur = Colour::rgb(0x2b_2624);
     canvas.ellipse(x, sill - 3.6, 2.6, 3.8, fur);
     canvas.circle(x, sill - 8.2, 2.1, fur);
     canvas.poly(&[(x - 2.0, sill - 9.0), (x - 1.6, sill - 12.0), (x - 0.2, sill - 10.0)], fur);
     canvas.poly(&[(x + 2.0, sill - 9.0), (x + 1.6, sill - 12.0), (x + 0.2, sill - 10.0)], fur);
 }
 
-/// Draws a shop window.
-pub(super) fn shop_window(
+/// Draws the windows and the entrance of the ground floor.
+pub(super) fn ground_floor(
     canvas: &mut Canvas,
+    rng: &mut Rng,
     style: &Style,
     light: &Light,
-    middle: f32,
+    x: f32,
     street: f32,
-    lit: bool,
 ) {
+    let height = style.ground_height;
+    for bay in 0..style.bays {
+        let middle = style.bay_middle(x, bay);
+        if bay == style.door_bay() {
+            continue;
+        }
+        let lit = light.lamps && rng.chance(0.75);
+        match style.ground_floor {
+            GroundFloor::Awnings => {
+                shop_window(canvas, style, light, middle, street, lit);
+                awning(canvas, style, light, middle, street - height + 8.0);
+            }
+            GroundFloor::Arcade => arch_window(canvas, style, light, middle, street, lit),
+            GroundFloor::Parlour => parlour_window(canvas, style, light, middle, street, lit),
+        }
+    }
+    let middle = style.bay_middle(x, style.door_bay());
+    door(canvas, style, light, middle, street);
+    for side in [-1.0, 1.0] {
+        topiary(canvas, rng, light, middle + side * (style.bay * 0.5 - 3.0), street);
+    }
+}
+
+/// Draws a shop window.
+fn shop_window(canvas: &mut Canvas, style: &Style, light: &Light, middle: f32, street: f32, lit: bool) {
     let w = style.bay * 0.68;
     let h = style.ground_height - 24.0;
     let x = middle - w / 2.0;
@@ -175,13 +199,13 @@ pub(super) fn shop_window(
 }
 
 /// Draws a striped awning.
-pub(super) fn awning(canvas: &mut Canvas, style: &Style, light: &Light, middle: f32, y: f32) {
+fn awning(canvas: &mut Canvas, style: &Style, light: &Light, middle: f32, y: f32) {
     let w = style.bay * 0.84;
     let stripes = 6;
     let x = middle - w / 2.0;
     let step = w / stripes as f32;
     for stripe in 0..stripes {
-        let fill = if stripe % 2 == 0 { style.accent.lighter(0.08) } else { Colour::of(0xf6_ecd9) };
+        let fill = if stripe % 2 == 0 { style.accent.lighter(0.08) } else { Colour::rgb(0xf6_ecd9) };
         let from = x + step * stripe as f32;
         let inset = 4.0;
         let lean = |at: f32| at + (middle - at) / (w / 2.0) * inset;
@@ -201,32 +225,18 @@ pub(super) fn awning(canvas: &mut Canvas, style: &Style, light: &Light, middle: 
 }
 
 /// Draws a window with a round head.
-pub(super) fn arch_window(
-    canvas: &mut Canvas,
-    style: &Style,
-    light: &Light,
-    middle: f32,
-    street: f32,
-    lit: bool,
-) {
+fn arch_window(canvas: &mut Canvas, style: &Style, light: &Light, middle: f32, street: f32, lit: bool) {
     let w = style.bay * 0.56;
     let h = style.ground_height - 15.0;
     canvas.arch(middle - w / 2.0 - 3.0, street - 7.0 - h - 3.0, w + 6.0, h + 3.0, light.on(style.trim));
-    canvas.arch(middle - w / 2.0, street - 7.0 - h, w, h, if lit { LAMP } else { light.glass() });
+    canvas.arch(middle - w / 2.0, street - 7.0 - h, w, h, light.pane(lit));
     let bar = light.on(style.trim);
     canvas.rect(middle - 0.7, street - 7.0 - h, 1.4, h, bar);
     canvas.rect(middle - w / 2.0, street - 7.0 - h + w / 2.0, w, 1.4, bar);
 }
 
 /// Draws a tall double window.
-pub(super) fn parlour_window(
-    canvas: &mut Canvas,
-    style: &Style,
-    light: &Light,
-    middle: f32,
-    street: f32,
-    lit: bool,
-) {
+fn parlour_window(canvas: &mut Canvas, style: &Style, light: &Light, middle: f32, street: f32, lit: bool) {
     let w = style.bay * 0.46;
     let h = style.ground_height - 24.0;
     let x = middle - w / 2.0;
@@ -238,22 +248,22 @@ pub(super) fn parlour_window(
 }
 
 /// Draws the entrance. It is lit when lamps are on.
-pub(super) fn door(canvas: &mut Canvas, style: &Style, light: &Light, middle: f32, street: f32) {
+fn door(canvas: &mut Canvas, style: &Style, light: &Light, middle: f32, street: f32) {
     let w = style.bay * 0.5;
     let h = style.ground_height - 10.0;
     let top = street - 4.0 - h;
     canvas.arch(middle - w / 2.0 - 4.0, top - 4.0, w + 8.0, h + 4.0, light.on(style.trim));
-    canvas.arch(middle - w / 2.0, top, w, h, if light.lamps { LAMP } else { light.glass() });
+    canvas.arch(middle - w / 2.0, top, w, h, light.pane(light.lamps));
     let leaf = light.on(style.accent);
     let y = top + w * 0.5;
     let rest = h - w * 0.5;
     canvas.rect(middle - w / 2.0, y, w, rest, leaf);
-    let pane = if light.lamps { Colour::of(0xff_e2a4) } else { light.glass().lighter(0.1) };
+    let pane = if light.lamps { Colour::rgb(0xff_e2a4) } else { light.glass().lighter(0.1) };
     for x in [middle - w * 0.40, middle + w * 0.1] {
         canvas.rect(x, y + 4.0, w * 0.3, rest * 0.5, pane);
     }
     canvas.rect(middle - 0.6, y, 1.2, rest, light.on(style.accent.darker(0.4)));
-    canvas.circle(middle + 2.6, y + rest * 0.66, 1.1, light.on(Colour::of(0xd6_a84f)));
+    canvas.circle(middle + 2.6, y + rest * 0.66, 1.1, light.on_rgb(0xd6_a84f));
     canvas.rect(middle - w / 2.0 - 7.0, street - 4.0, w + 14.0, 4.0, light.on(style.trim.darker(0.18)));
     if style.canopy {
         canopy(canvas, style, light, middle, top + 2.0, w);
@@ -262,7 +272,7 @@ pub(super) fn door(canvas: &mut Canvas, style: &Style, light: &Light, middle: f3
         let x = middle + side * (w / 2.0 + 9.0);
         let y = street - h * 0.74;
         if light.lamps {
-            canvas.glow(x, y, 24.0, Colour::of(0xff_cf7d));
+            canvas.glow(x, y, 24.0, Colour::rgb(0xff_cf7d));
         }
         canvas.rect(x - 2.0, y - 4.0, 4.0, 7.0, light.on(IRON));
         canvas.rect(
@@ -270,7 +280,7 @@ pub(super) fn door(canvas: &mut Canvas, style: &Style, light: &Light, middle: f3
             y - 2.6,
             2.4,
             4.4,
-            if light.lamps { Colour::of(0xff_efc6) } else { light.on(Colour::of(0xe9_e2d0)) },
+            if light.lamps { Colour::rgb(0xff_efc6) } else { light.on_rgb(0xe9_e2d0) },
         );
     }
 }
@@ -292,16 +302,16 @@ fn canopy(canvas: &mut Canvas, style: &Style, light: &Light, middle: f32, y: f32
         canvas.circle(x + 3.2, y + 6.0, 3.2, cloth);
         x += half * 2.0 / ((half * 2.0 / 6.4).floor());
     }
-    canvas.rect(middle - half + 6.0, y - 1.0, half * 2.0 - 12.0, 1.3, light.on(Colour::of(0xe2_bd74)));
+    canvas.rect(middle - half + 6.0, y - 1.0, half * 2.0 - 12.0, 1.3, light.on_rgb(0xe2_bd74));
 }
 
 /// Draws a clipped bush in a pot.
-pub(super) fn topiary(canvas: &mut Canvas, rng: &mut Rng, light: &Light, x: f32, street: f32) {
-    let green = light.on(Colour::of(rng.pick(&[0x3f_6647, 0x4b_7250])));
+fn topiary(canvas: &mut Canvas, rng: &mut Rng, light: &Light, x: f32, street: f32) {
+    let green = light.on_rgb(rng.pick(&[0x3f_6647, 0x4b_7250]));
     canvas.poly(
         &[(x - 5.0, street - 9.0), (x + 5.0, street - 9.0), (x + 3.6, street), (x - 3.6, street)],
-        light.on(Colour::of(0xa6_6a4c)),
+        light.on_rgb(0xa6_6a4c),
     );
-    canvas.rect(x - 0.8, street - 16.0, 1.6, 8.0, light.on(Colour::of(0x6b_4f3c)));
+    canvas.rect(x - 0.8, street - 16.0, 1.6, 8.0, light.on_rgb(0x6b_4f3c));
     canvas.circle(x, street - 19.0, 6.4, green);
 }

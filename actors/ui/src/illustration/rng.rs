@@ -7,7 +7,7 @@ pub(super) struct Rng(u64);
 impl Rng {
     /// A generator for one purpose within a picture. Separate purposes keep a change to one part of a picture from changing
     /// the others.
-    pub fn of(id: u128, purpose: u64) -> Self {
+    pub fn new(id: u128, purpose: u64) -> Self {
         let mut rng = Self(
             (id >> 64) as u64 ^ (id as u64).rotate_left(29) ^ purpose.wrapping_mul(0x9e37_79b9_7f4a_7c15),
         );

@@ -14,16 +14,14 @@ pub(super) fn behind(canvas: &mut Canvas, rng: &mut Rng, style: &Style, light: &
     if !flat {
         for _ in 0..style.chimneys {
             let at = x + w * rng.pick(&[0.16, 0.3, 0.68, 0.84]);
-            let high = super::building::rise(style).min(40.0) + 10.0;
+            let high = style.rise().min(40.0) + 10.0;
             canvas.rect(at, top - high, 11.0, high, light.on(style.wall.darker(0.25)));
             canvas.rect(at - 1.5, top - high - 3.0, 14.0, 4.0, light.on(style.wall.darker(0.4)));
         }
     }
-    if style.flags > 0 {
-        for index in 0..style.flags {
-            let at = x + w * (index as f32 + 1.0) / (style.flags as f32 + 1.0);
-            flag(canvas, style, light, at, top - super::building::rise(style).min(48.0) + 4.0, index);
-        }
+    for index in 0..style.flags {
+        let at = x + w * (index as f32 + 1.0) / (style.flags as f32 + 1.0);
+        flag(canvas, style, light, at, top - style.rise().min(48.0) + 4.0, index);
     }
 }
 
@@ -47,8 +45,8 @@ fn cornice(canvas: &mut Canvas, style: &Style, light: &Light, x: f32, top: f32) 
 }
 
 fn flag(canvas: &mut Canvas, style: &Style, light: &Light, x: f32, base: f32, index: usize) {
-    canvas.rect(x, base - 30.0, 1.6, 32.0, light.on(Colour::of(0x6a_625a)));
-    let fill = if index == 1 { Colour::of(0xf3_e9d4) } else { style.accent };
+    canvas.rect(x, base - 30.0, 1.6, 32.0, light.on_rgb(0x6a_625a));
+    let fill = if index == 1 { Colour::rgb(0xf3_e9d4) } else { style.accent };
     let x = x + 1.6;
     let y = base - 29.0;
     canvas.path(&format!("M{x:.0} {y:.0}q5 -3 10 0t9 0v11q-5 2.5 -9.5 0t-9.5 0z"), light.on(fill));
@@ -62,7 +60,7 @@ fn mansard(canvas: &mut Canvas, rng: &mut Rng, style: &Style, light: &Light, x: 
     canvas.rect(x + 7.0, top - 46.0, w - 14.0, 3.0, light.on(style.roofing.darker(0.25)));
     cornice(canvas, style, light, x, top);
     for bay in 0..style.bays {
-        let middle = x + Style::MARGIN + (bay as f32 + 0.5) * style.bay;
+        let middle = style.bay_middle(x, bay);
         let width = 19.0;
         let lit = rng.chance(light.lit * 0.8);
         canvas.poly(
@@ -100,7 +98,7 @@ fn hip(canvas: &mut Canvas, style: &Style, light: &Light, x: f32, top: f32) {
         });
     }
     canvas.rect(x - 12.0, top, w + 24.0, 4.0, light.on(style.roofing.darker(0.3)));
-    canvas.faint(0.13, |canvas| canvas.rect(x, top + 4.0, w, 6.0, Colour::of(0)));
+    canvas.faint(0.13, |canvas| canvas.rect(x, top + 4.0, w, 6.0, Colour::rgb(0)));
 }
 
 fn pediment(canvas: &mut Canvas, style: &Style, light: &Light, x: f32, top: f32) {
@@ -121,8 +119,7 @@ fn pediment(canvas: &mut Canvas, style: &Style, light: &Light, x: f32, top: f32)
         light.on(style.wall),
     );
     canvas.circle(middle, top - 17.0, 8.5, light.on(style.trim));
-    let pane = if light.lamps { Colour::of(0xff_d98c) } else { light.glass() };
-    canvas.circle(middle, top - 17.0, 6.0, pane);
+    canvas.circle(middle, top - 17.0, 6.0, light.pane(light.lamps));
 }
 
 fn balustrade(canvas: &mut Canvas, style: &Style, light: &Light, x: f32, top: f32) {
@@ -204,15 +201,14 @@ fn tower(canvas: &mut Canvas, rng: &mut Rng, style: &Style, light: &Light, x: f3
     let tx = if left { x - 6.0 } else { x + w - wide + 6.0 };
     canvas.rect(tx, top - tall, wide, tall + 12.0, light.on(style.wall.lighter(0.1)));
     canvas.faint(0.08, |canvas| {
-        canvas.rect(tx + wide * 0.66, top - tall, wide * 0.34, tall + 12.0, Colour::of(0));
+        canvas.rect(tx + wide * 0.66, top - tall, wide * 0.34, tall + 12.0, Colour::rgb(0));
     });
     canvas.rect(tx - 3.0, top - tall - 3.0, wide + 6.0, 4.5, light.on(style.trim));
     canvas.rect(tx - 2.0, top + 10.0, wide + 4.0, 3.5, light.on(style.trim));
     let middle = tx + wide / 2.0;
     for offset in [-13.0, 13.0] {
         canvas.arch(middle + offset - 8.0, top - tall + 7.0, 16.0, 27.0, light.on(style.trim));
-        let lit = rng.chance(light.lit);
-        let fill = if lit { Colour::of(0xff_d98c) } else { light.glass() };
+        let fill = light.pane(rng.chance(light.lit));
         canvas.arch(middle + offset - 5.5, top - tall + 9.5, 11.0, 24.0, fill);
     }
     let cap = top - tall - 3.0;
@@ -232,8 +228,8 @@ fn tower(canvas: &mut Canvas, rng: &mut Rng, style: &Style, light: &Light, x: f3
             light.on(style.roofing),
         );
     }
-    canvas.rect(middle - 0.8, cap - 56.0, 1.6, 14.0, light.on(Colour::of(0x5c_544c)));
-    canvas.circle(middle, cap - 57.0, 2.4, light.on(Colour::of(0xc9_9a3f)));
+    canvas.rect(middle - 0.8, cap - 56.0, 1.6, 14.0, light.on_rgb(0x5c_544c));
+    canvas.circle(middle, cap - 57.0, 2.4, light.on_rgb(0xc9_9a3f));
 }
 
 fn terrace(canvas: &mut Canvas, rng: &mut Rng, style: &Style, light: &Light, x: f32, top: f32) {
@@ -244,11 +240,11 @@ fn terrace(canvas: &mut Canvas, rng: &mut Rng, style: &Style, light: &Light, x: 
             x + rng.between(12.0, w - 12.0),
             top - rng.between(8.0, 16.0),
             rng.between(5.0, 9.0),
-            light.on(Colour::of(green)),
+            light.on_rgb(green),
         );
     }
     let px = x + w * rng.pick(&[0.12, 0.5]);
-    let beam = light.on(Colour::of(0x8b_6a4c));
+    let beam = light.on_rgb(0x8b_6a4c);
     for post in 0..4 {
         canvas.rect(px + post as f32 * 26.0, top - 30.0, 2.6, 30.0, beam);
     }
@@ -256,8 +252,8 @@ fn terrace(canvas: &mut Canvas, rng: &mut Rng, style: &Style, light: &Light, x: 
     if light.lamps {
         for bulb in 0..6 {
             let at = px + 4.0 + bulb as f32 * 15.0;
-            canvas.glow(at, top - 25.0 + (bulb % 2) as f32 * 2.0, 7.0, Colour::of(0xff_d490));
-            canvas.circle(at, top - 25.0 + (bulb % 2) as f32 * 2.0, 1.6, Colour::of(0xff_ecc0));
+            canvas.glow(at, top - 25.0 + (bulb % 2) as f32 * 2.0, 7.0, Colour::rgb(0xff_d490));
+            canvas.circle(at, top - 25.0 + (bulb % 2) as f32 * 2.0, 1.6, Colour::rgb(0xff_ecc0));
         }
     }
     canvas.rect(x - 3.0, top - 9.0, w + 6.0, 11.0, light.on(style.trim));

@@ -7,6 +7,9 @@ use super::style::{Climate, Style};
 use super::town::{self, Size, Terrain};
 use super::{building, garden};
 
+/// A free range outside the picture.
+const NO_GAP: (f32, f32) = (-9.0, -9.0);
+
 /// A long street of hotels of all climates at an hour of the day, 1920 × 860 units. The sky leaves space for the text of the
 /// home page. A phone shows no more than the middle, which is a smaller picture.
 pub fn skyline(hour: u8, narrow: bool) -> String {
@@ -16,19 +19,19 @@ pub fn skyline(hour: u8, narrow: bool) -> String {
     let light = Light::at(hour);
     let shown = if narrow { 720.0 } else { w };
     let mut canvas = Canvas::view((w - shown) / 2.0, 0.0, shown, h);
-    let terrain = Terrain { width: w, street: h - 30.0, climate: Climate::Temperate };
-    light.draw_sky(&mut canvas, &mut Rng::of(seed, 3), w, h);
-    town::draw(&mut canvas, &mut Rng::of(seed, 2), Size::Metropolis, &light, terrain, (-9.0, -9.0));
+    let terrain = Terrain { width: w, street: h - 30.0, climate: Climate::Temperate, free: NO_GAP };
+    light.draw_sky(&mut canvas, &mut Rng::new(seed, 3), w, h);
+    town::draw(&mut canvas, &mut Rng::new(seed, 2), Size::Metropolis, &light, terrain);
     town::pavement(&mut canvas, &light, terrain, Size::City, h);
-    let mut rng = Rng::of(seed, 1);
+    let mut rng = Rng::new(seed, 1);
     let mut x = -70.0;
     let latitudes = [48.0, 41.0, 52.0, 60.0, 45.0, 38.0, 50.0, 15.0, 54.0];
     for (index, latitude) in latitudes.into_iter().enumerate() {
         let climate = Climate::at(latitude);
         let stars = [3, 2, 4, 2, 3, 1, 3, 2, 4][index];
         let id = 7_919 * (index as u128 + 5);
-        let style = Style::of(&mut Rng::of(id, 1), stars, climate);
-        building::draw(&mut canvas, &mut Rng::of(id, 4), &style, &light, x, terrain.street);
+        let style = Style::random(&mut Rng::new(id, 1), stars, climate);
+        building::draw(&mut canvas, &mut Rng::new(id, 4), &style, &light, x, terrain.street);
         let gap = rng.between(26.0, 64.0);
         x += style.width();
         garden::tree(&mut canvas, &mut rng, climate, &light, x + gap * 0.55, terrain.street + 5.0, 0.0);
@@ -50,17 +53,17 @@ pub fn vignette(city: u64, latitude: f32, population: u32, hour: u8) -> String {
     let id = u128::from(city).wrapping_mul(0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835);
     let light = Light::at(hour);
     let climate = Climate::at(latitude);
-    let size = Size::of(population);
+    let size = Size::from_population(population);
     let mut canvas = Canvas::new(w, h);
-    let terrain = Terrain { width: w, street: h - 20.0, climate };
-    light.draw_sky(&mut canvas, &mut Rng::of(id, 3), w, h);
-    town::draw(&mut canvas, &mut Rng::of(id, 2), size, &light, terrain, (-9.0, -9.0));
+    let terrain = Terrain { width: w, street: h - 20.0, climate, free: NO_GAP };
+    light.draw_sky(&mut canvas, &mut Rng::new(id, 3), w, h);
+    town::draw(&mut canvas, &mut Rng::new(id, 2), size, &light, terrain);
     town::pavement(&mut canvas, &light, terrain, size, h);
-    let mut rng = Rng::of(id, 1);
+    let mut rng = Rng::new(id, 1);
     let mut x = rng.between(-60.0, 10.0);
     while x < w {
         let stars = 1 + rng.below(2) as u8;
-        let style = Style::of(&mut rng, stars, climate);
+        let style = Style::random(&mut rng, stars, climate);
         if x + style.width() < w + 90.0 {
             building::draw(&mut canvas, &mut rng, &style, &light, x, terrain.street);
         }

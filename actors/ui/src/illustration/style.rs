@@ -105,19 +105,18 @@ pub(super) struct Style {
 
 impl Style {
     /// A random style for a hotel with this many stars.
-    pub fn of(rng: &mut Rng, stars: u8, climate: Climate) -> Self {
+    pub fn random(rng: &mut Rng, stars: u8, climate: Climate) -> Self {
         let stars = usize::from(stars.min(5));
         let floors = stars.max(1);
         let roof = Self::roof(rng, floors, climate);
         let bays = match roof {
             Roof::Stepped | Roof::Gable => 3 + rng.below(2),
-            Roof::Pediment => [3, 5, 5][rng.below(3)],
+            Roof::Pediment => rng.pick(&[3, 5, 5]),
             Roof::Mansard | Roof::Hip | Roof::Balustrade | Roof::Tower | Roof::Terrace => {
                 4 + rng.below(2) + usize::from(stars > 3 && rng.chance(0.5))
             }
         };
-        let walls = climate.walls();
-        let wall = Colour::of(walls[rng.below(walls.len())]).lighter(rng.between(0.0, 0.16));
+        let wall = Colour::rgb(rng.pick(climate.walls())).lighter(rng.between(0.0, 0.16));
         let accents = [0x1f_4d3a, 0x8a_3b32, 0x2f_4a63, 0xb5_7a23, 0x5b_3f55, 0x3f_6b63, 0x7a_5a2c];
         let windows: &[Window] = match climate {
             Climate::Tropical => &[Window::Shutters, Window::French, Window::Arched, Window::Wide],
@@ -130,8 +129,8 @@ impl Style {
         Self {
             wall,
             trim: wall.lighter(0.62),
-            roofing: Colour::of(rng.pick(climate.roofs())),
-            accent: Colour::of(rng.pick(&accents)),
+            roofing: Colour::rgb(rng.pick(climate.roofs())),
+            accent: Colour::rgb(rng.pick(&accents)),
             roof,
             window: rng.pick(windows),
             ground_floor: rng.pick(&[GroundFloor::Awnings, GroundFloor::Arcade, GroundFloor::Parlour]),
@@ -152,7 +151,7 @@ impl Style {
     }
 
     fn roof(rng: &mut Rng, floors: usize, climate: Climate) -> Roof {
-        let of: &[Roof] = match climate {
+        let roofs: &[Roof] = match climate {
             Climate::Tropical => &[Roof::Hip, Roof::Balustrade, Roof::Terrace, Roof::Pediment, Roof::Tower],
             Climate::Southern => {
                 &[Roof::Hip, Roof::Hip, Roof::Balustrade, Roof::Terrace, Roof::Tower, Roof::Pediment]
@@ -170,7 +169,7 @@ impl Style {
                 &[Roof::Gable, Roof::Gable, Roof::Mansard, Roof::Hip, Roof::Tower, Roof::Stepped]
             }
         };
-        let roof = rng.pick(of);
+        let roof = rng.pick(roofs);
         // With five floors, a gable as wide as the building would not fit into the picture.
         if floors > 4 && matches!(roof, Roof::Gable | Roof::Stepped) { Roof::Mansard } else { roof }
     }
@@ -185,8 +184,26 @@ impl Style {
         self.ground_height + self.floors as f32 * self.floor
     }
 
+    /// The height of the roof above the eaves.
+    pub fn rise(&self) -> f32 {
+        match self.roof {
+            Roof::Mansard => 46.0,
+            Roof::Hip => 36.0,
+            Roof::Pediment => 44.0,
+            Roof::Balustrade => 22.0,
+            Roof::Stepped | Roof::Gable => self.width() * 0.36,
+            Roof::Tower => 84.0,
+            Roof::Terrace => 26.0,
+        }
+    }
+
+    /// The middle of a bay of the building whose left wall is at `x`.
+    pub fn bay_middle(&self, x: f32, bay: usize) -> f32 {
+        x + Self::MARGIN + (bay as f32 + 0.5) * self.bay
+    }
+
     /// The width of the wall beside the outer bays.
-    pub const MARGIN: f32 = 12.0;
+    const MARGIN: f32 = 12.0;
 
     /// The index of the bay with the door.
     pub fn door_bay(&self) -> usize {

@@ -18,7 +18,7 @@ pub(super) enum Size {
 
 impl Size {
     /// The size of a city with this population.
-    pub fn of(population: u32) -> Self {
+    pub fn from_population(population: u32) -> Self {
         match population {
             0..12_000 => Self::Village,
             12_000..120_000 => Self::Town,
@@ -34,39 +34,34 @@ pub(super) struct Terrain {
     pub width: f32,
     pub street: f32,
     pub climate: Climate,
+    /// The range that the neighbouring buildings leave to the hotel.
+    pub free: (f32, f32),
 }
 
 /// Draws hills or a distant skyline, then the neighbouring buildings.
-pub(super) fn draw(
-    canvas: &mut Canvas,
-    rng: &mut Rng,
-    size: Size,
-    light: &Light,
-    terrain: Terrain,
-    free: (f32, f32),
-) {
+pub(super) fn draw(canvas: &mut Canvas, rng: &mut Rng, size: Size, light: &Light, terrain: Terrain) {
     match size {
         Size::Village => {
             hills(canvas, rng, light, terrain, 110.0, 0.62);
             hills(canvas, rng, light, terrain, 62.0, 0.38);
             grove(canvas, rng, light, terrain, 9);
-            cottages(canvas, rng, light, terrain, free, 60.0, 2);
+            cottages(canvas, rng, light, terrain, 60.0, 2);
         }
         Size::Town => {
             hills(canvas, rng, light, terrain, 96.0, 0.62);
-            steeple(canvas, rng, light, terrain, free);
+            steeple(canvas, rng, light, terrain);
             grove(canvas, rng, light, terrain, 4);
-            cottages(canvas, rng, light, terrain, free, 92.0, 6);
+            cottages(canvas, rng, light, terrain, 92.0, 6);
         }
         Size::City => {
             far_roofs(canvas, rng, light, terrain, 150.0, 0.66);
-            steeple(canvas, rng, light, terrain, free);
-            terraced(canvas, rng, light, terrain, (110.0, 190.0), free);
+            steeple(canvas, rng, light, terrain);
+            terraced(canvas, rng, light, terrain, (110.0, 190.0));
         }
         Size::Metropolis => {
             towers(canvas, rng, light, terrain, (150.0, 300.0), 0.74);
             towers(canvas, rng, light, terrain, (120.0, 230.0), 0.55);
-            terraced(canvas, rng, light, terrain, (150.0, 232.0), free);
+            terraced(canvas, rng, light, terrain, (150.0, 232.0));
         }
     }
 }
@@ -78,15 +73,9 @@ pub(super) fn pavement(canvas: &mut Canvas, light: &Light, terrain: Terrain, siz
         Size::Town | Size::City => (0xd9_cdb6, 0xb3_a893),
         Size::Metropolis => (0xcf_c8ba, 0x9c_978e),
     };
-    canvas.rect(0.0, terrain.street, terrain.width, 14.0, light.on(Colour::of(walk)));
-    canvas.rect(
-        0.0,
-        terrain.street + 13.0,
-        terrain.width,
-        height - terrain.street,
-        light.on(Colour::of(road)),
-    );
-    canvas.rect(0.0, terrain.street + 13.0, terrain.width, 2.0, light.on(Colour::of(road).darker(0.16)));
+    canvas.rect(0.0, terrain.street, terrain.width, 14.0, light.on_rgb(walk));
+    canvas.rect(0.0, terrain.street + 13.0, terrain.width, height - terrain.street, light.on_rgb(road));
+    canvas.rect(0.0, terrain.street + 13.0, terrain.width, 2.0, light.on(Colour::rgb(road).darker(0.16)));
 }
 
 fn hills(canvas: &mut Canvas, rng: &mut Rng, light: &Light, terrain: Terrain, high: f32, far: f32) {
@@ -112,7 +101,7 @@ fn hills(canvas: &mut Canvas, rng: &mut Rng, light: &Light, terrain: Terrain, hi
         x += step;
     }
     data.push_str(&format!("V{:.0}z", terrain.street));
-    canvas.path(&data, light.far(Colour::of(green), far));
+    canvas.path(&data, light.far(Colour::rgb(green), far));
 }
 
 fn grove(canvas: &mut Canvas, rng: &mut Rng, light: &Light, terrain: Terrain, count: usize) {
@@ -130,7 +119,7 @@ fn window_grid(canvas: &mut Canvas, rng: &mut Rng, light: &Light, area: [f32; 4]
     let columns = (w / 19.0) as usize;
     let rows = (h / 27.0) as usize;
     let dark = light.glass().mix(light.sky[2], far * 0.8);
-    let lit = Colour::of(0xff_cf80).mix(light.sky[2], far * 0.5);
+    let lit = Colour::rgb(0xff_cf80).mix(light.sky[2], far * 0.5);
     let mut awake = Vec::new();
     let mut asleep = Vec::new();
     for row in 0..rows {
@@ -144,23 +133,16 @@ fn window_grid(canvas: &mut Canvas, rng: &mut Rng, light: &Light, area: [f32; 4]
     canvas.rects(&awake, 8.0, 13.0, lit);
 }
 
-/// Draws closed rows of town buildings on both sides of the `free` range.
-fn terraced(
-    canvas: &mut Canvas,
-    rng: &mut Rng,
-    light: &Light,
-    terrain: Terrain,
-    high: (f32, f32),
-    free: (f32, f32),
-) {
+/// Draws closed rows of town buildings on both sides of the free range.
+fn terraced(canvas: &mut Canvas, rng: &mut Rng, light: &Light, terrain: Terrain, high: (f32, f32)) {
     let far = 0.36;
     let mut x = -rng.between(0.0, 40.0);
     while x < terrain.width {
         let w = rng.between(62.0, 104.0);
         let h = rng.between(high.0, high.1);
-        let hidden = x > free.0 - 4.0 && x + w < free.1 + 4.0;
-        let wall = Colour::of(rng.pick(&WALLS));
-        let roof = Colour::of(rng.pick(&[0x7a_6a64, 0xa9_6a50, 0x66_7078]));
+        let hidden = x > terrain.free.0 - 4.0 && x + w < terrain.free.1 + 4.0;
+        let wall = Colour::rgb(rng.pick(&WALLS));
+        let roof = Colour::rgb(rng.pick(&[0x7a_6a64, 0xa9_6a50, 0x66_7078]));
         let kind = rng.below(3);
         let y = terrain.street - h;
         if !hidden {
@@ -181,26 +163,18 @@ fn terraced(
 }
 
 /// Draws small buildings with gaps between them.
-fn cottages(
-    canvas: &mut Canvas,
-    rng: &mut Rng,
-    light: &Light,
-    terrain: Terrain,
-    free: (f32, f32),
-    high: f32,
-    count: usize,
-) {
+fn cottages(canvas: &mut Canvas, rng: &mut Rng, light: &Light, terrain: Terrain, high: f32, count: usize) {
     let far = 0.26;
     for index in 0..count {
         let w = rng.between(58.0, 92.0);
         let x = if index % 2 == 0 {
-            rng.between(-20.0, (free.0 - w - 24.0).max(-19.0))
+            rng.between(-20.0, (terrain.free.0 - w - 24.0).max(-19.0))
         } else {
-            rng.between(free.1 + 24.0, terrain.width - w + 30.0)
+            rng.between(terrain.free.1 + 24.0, terrain.width - w + 30.0)
         };
         let h = high * rng.between(0.62, 1.0);
-        let wall = Colour::of(rng.pick(&WALLS));
-        let roof = Colour::of(rng.pick(&[0xa9_6a50, 0x8a_5f4c, 0x66_6a6c]));
+        let wall = Colour::rgb(rng.pick(&WALLS));
+        let roof = Colour::rgb(rng.pick(&[0xa9_6a50, 0x8a_5f4c, 0x66_6a6c]));
         let y = terrain.street - h;
         canvas.poly(
             &[(x - 7.0, y + 2.0), (x + w / 2.0, y - w * 0.4), (x + w + 7.0, y + 2.0)],
@@ -212,27 +186,27 @@ fn cottages(
 }
 
 /// Draws a church tower on one side.
-fn steeple(canvas: &mut Canvas, rng: &mut Rng, light: &Light, terrain: Terrain, free: (f32, f32)) {
+fn steeple(canvas: &mut Canvas, rng: &mut Rng, light: &Light, terrain: Terrain) {
     let far = 0.5;
     let x = if rng.chance(0.5) {
-        free.0 * rng.between(0.25, 0.7)
+        terrain.free.0 * rng.between(0.25, 0.7)
     } else {
-        free.1 + (terrain.width - free.1) * rng.between(0.3, 0.75)
+        terrain.free.1 + (terrain.width - terrain.free.1) * rng.between(0.3, 0.75)
     };
     let w = 24.0;
     let h = rng.between(150.0, 200.0);
     let y = terrain.street - h;
-    canvas.rect(x, y, w, h, light.far(Colour::of(0xd6_c6a8), far));
+    canvas.rect(x, y, w, h, light.far(Colour::rgb(0xd6_c6a8), far));
     match terrain.climate {
         Climate::Tropical | Climate::Southern => {
-            canvas.arch(x + 7.0, y + 10.0, 10.0, 18.0, light.far(Colour::of(0x6b_6a66), far));
-            canvas.arch(x - 2.0, y - 16.0, w + 4.0, 17.0, light.far(Colour::of(0xb7_6d4e), far));
+            canvas.arch(x + 7.0, y + 10.0, 10.0, 18.0, light.far(Colour::rgb(0x6b_6a66), far));
+            canvas.arch(x - 2.0, y - 16.0, w + 4.0, 17.0, light.far(Colour::rgb(0xb7_6d4e), far));
         }
         Climate::Temperate | Climate::Northern => {
-            canvas.circle(x + w / 2.0, y + 14.0, 6.0, light.far(Colour::of(0xf2_ead8), far));
+            canvas.circle(x + w / 2.0, y + 14.0, 6.0, light.far(Colour::rgb(0xf2_ead8), far));
             canvas.poly(
                 &[(x - 3.0, y), (x + w / 2.0, y - 62.0), (x + w + 3.0, y)],
-                light.far(Colour::of(0x55_6a68), far),
+                light.far(Colour::rgb(0x55_6a68), far),
             );
         }
     }
@@ -244,7 +218,7 @@ fn far_roofs(canvas: &mut Canvas, rng: &mut Rng, light: &Light, terrain: Terrain
         let w = rng.between(40.0, 80.0);
         let h = high * rng.between(0.75, 1.25);
         let y = terrain.street - h;
-        let wall = light.far(Colour::of(rng.pick(&WALLS)), far);
+        let wall = light.far(Colour::rgb(rng.pick(&WALLS)), far);
         canvas.poly(
             &[(x, terrain.street), (x, y), (x + w / 2.0, y - 18.0), (x + w, y), (x + w, terrain.street)],
             wall,
@@ -259,7 +233,7 @@ fn towers(canvas: &mut Canvas, rng: &mut Rng, light: &Light, terrain: Terrain, h
         let w = rng.between(34.0, 66.0);
         let h = rng.between(high.0, high.1);
         let y = terrain.street - h;
-        let wall = light.far(Colour::of(rng.pick(&[0x8f_a0aa, 0xa9_b0ae, 0xb9_a995, 0x7f_8f9c])), far);
+        let wall = light.far(Colour::rgb(rng.pick(&[0x8f_a0aa, 0xa9_b0ae, 0xb9_a995, 0x7f_8f9c])), far);
         canvas.rect(x, y, w, h, wall);
         match rng.below(4) {
             0 => canvas.rect(x + w * 0.25, y - 16.0, w * 0.5, 17.0, wall),
@@ -271,7 +245,7 @@ fn towers(canvas: &mut Canvas, rng: &mut Rng, light: &Light, terrain: Terrain, h
             let count = (h / 16.0) as usize;
             let lights: Vec<_> =
                 (0..count).map(|_| (x + rng.between(4.0, w - 8.0), y + rng.between(6.0, h - 20.0))).collect();
-            canvas.rects(&lights, 3.0, 4.0, Colour::of(0xff_cf80).mix(wall, 0.35));
+            canvas.rects(&lights, 3.0, 4.0, Colour::rgb(0xff_cf80).mix(wall, 0.35));
         }
         x += w + rng.between(-6.0, 16.0);
     }
