@@ -4,10 +4,11 @@
 use poem::http::header;
 use poem::web::Path;
 use poem::{Response, handler};
+use protocol::Timestamp;
 use serde::Serialize;
 
 use crate::installation::InboxMail;
-use crate::kit::{Fields, PageContext, PageError, escape, format, template, text};
+use crate::kit::{Fields, PageContext, PageError, escape, template, text};
 use crate::parts::operator::unavailable;
 
 /// A mail has inline styles, and runs in no origin. Its links open in tabs of their own.
@@ -34,7 +35,7 @@ struct Mail<'a> {
     href: String,
     to: &'a str,
     subject: &'a str,
-    at: String,
+    at: Timestamp,
     attachments: Vec<&'a str>,
 }
 
@@ -47,12 +48,12 @@ async fn read(context: &mut PageContext, name: Option<String>) -> Result<Option<
     operator.installation.inbox(&operator.principal, name).await.map(Some).map_err(unavailable)
 }
 
-fn view<'a>(context: &PageContext, mail: &'a InboxMail) -> Mail<'a> {
+fn view(mail: &InboxMail) -> Mail<'_> {
     Mail {
         href: format!("/operate/inbox/{}", escape(&mail.name)),
         to: &mail.to,
         subject: &mail.subject,
-        at: format::instant(context.locale, mail.at, "UTC"),
+        at: mail.at,
         attachments: mail.attachments.iter().map(|file| file.name.as_str()).collect(),
     }
 }
@@ -60,7 +61,7 @@ fn view<'a>(context: &PageContext, mail: &'a InboxMail) -> Mail<'a> {
 #[handler]
 pub(super) async fn list(mut context: PageContext) -> Result<Response, PageError> {
     let mails = read(&mut context, None).await?;
-    let mails = mails.as_ref().map(|mails| mails.iter().map(|mail| view(&context, mail)).collect());
+    let mails = mails.as_ref().map(|mails| mails.iter().map(view).collect());
     context.show(&text!(context.locale, "setup-inbox-title"), &InboxPage { here: "inbox", mails })
 }
 
@@ -72,10 +73,10 @@ pub(super) async fn show(
     fields: Fields,
 ) -> Result<Response, PageError> {
     let mail =
-        read(&mut context, Some(name)).await?.and_then(|mut found| found.pop()).ok_or(PageError::NotFound)?;
+        read(&mut context, Some(name)).await?.and_then(|mut mails| mails.pop()).ok_or(PageError::NotFound)?;
     let response = Response::builder().header(header::CACHE_CONTROL, "private, no-store");
     match fields.one::<input::Text<1, 8>, String>("part").as_deref() {
-        None => context.show(&mail.subject, &MailPage { here: "inbox", mail: view(&context, &mail) }),
+        None => context.show(&mail.subject, &MailPage { here: "inbox", mail: view(&mail) }),
         Some("body") => Ok(response
             .content_type("text/html; charset=utf-8")
             .header(header::CONTENT_SECURITY_POLICY, MAIL_POLICY)

@@ -15,7 +15,7 @@ use use_cases::stripe_account;
 
 use crate::kit::dependencies::Bank;
 use crate::kit::form::{Choice, redirect_with_failure};
-use crate::kit::{Locale, PageContext, PageError, text};
+use crate::kit::{Locale, PageContext, PageError, format, text};
 
 /// The bank's documented test cards, for browsers without JavaScript: token, name, and a message that describes the outcome.
 const TEST_CARDS: [(&str, &str, &str); 7] = [
@@ -55,6 +55,11 @@ pub(crate) async fn form(context: &PageContext, hotel: HotelId) -> CardFields {
     }
     let cards = TEST_CARDS.map(|(token, name, key)| Choice::new(token, text!(locale, key, card = name)));
     CardFields { bank, absent, cards: cards.into() }
+}
+
+/// `Pay €90.00`.
+pub(crate) fn pay_label(locale: Locale, amount: Money) -> String {
+    text!(locale, "pay-amount", amount = format::money(locale, amount))
 }
 
 /// The token in a form. A card number is refused.

@@ -1,23 +1,25 @@
 //! A folio on the pages of guests.
 
 use contracts::reservations::{Payer, Reservation};
+use domain::{Date, Money};
 use serde::Serialize;
 
-use crate::kit::{Locale, format, text};
+use crate::kit::Locale;
 
 /// The data of the macro `folio_table`.
 #[derive(Serialize)]
 pub(crate) struct FolioView {
     lines: Vec<FolioRow>,
-    label: String,
-    balance: String,
+    /// The key of a message.
+    label: &'static str,
+    balance: Money,
 }
 
 #[derive(Serialize)]
 struct FolioRow {
-    date: String,
+    date: Date,
     text: String,
-    amount: String,
+    amount: Money,
 }
 
 /// The booker's lines; `None` if the booker has none.
@@ -27,10 +29,9 @@ pub(crate) fn view(
     translations: &[domain::Translation],
 ) -> Option<FolioView> {
     let folio = &reservation.folio;
-    let price = |amount| format::amount(locale, amount, reservation.currency);
-    let lines = guest_texts::folio_rows(locale, folio, Payer::Booker, translations).into_iter().map(|row| {
-        FolioRow { date: format::day(locale, row.date), text: row.text, amount: price(row.amount) }
-    });
+    let price = |amount| Money::new(amount, reservation.currency);
+    let rows = guest_texts::folio_rows(locale, folio, Payer::Booker, translations).into_iter();
+    let lines = rows.map(|row| FolioRow { date: row.date, text: row.text, amount: price(row.amount) });
     let own = || folio.lines.iter().filter(|line| line.payer == Payer::Booker);
     let balance: i64 = own().map(|line| line.amount).sum();
     let label = match balance {
@@ -38,9 +39,5 @@ pub(crate) fn view(
         0 => "folio-balance",
         _ => "folio-credit",
     };
-    own().next().is_some().then(|| FolioView {
-        lines: lines.collect(),
-        label: text!(locale, label),
-        balance: price(balance.abs()),
-    })
+    own().next().is_some().then(|| FolioView { lines: lines.collect(), label, balance: price(balance.abs()) })
 }

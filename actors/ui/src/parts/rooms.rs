@@ -1,19 +1,19 @@
 //! The rooms of an offer or a booking, one by one.
 
 use contracts::reservations::{Quote, Stay, StayStatus};
+use domain::Money;
 use domain::pricing::allocate;
 use protocol::Timestamp;
 use serde::Serialize;
 
-use crate::kit::format::{self, amount};
-use crate::kit::{Locale, text};
+use crate::kit::{Locale, format, text};
 use crate::parts::view::HotelView;
 use crate::parts::{party, terms};
 
 /// The number of a room within its booking.
 pub(crate) type StayNumber = input::Int<0, { u16::MAX as i64 }>;
 
-/// An entry of the macro `room_list`.
+/// An entry of the macro `room_line`.
 #[derive(Debug, Clone, Serialize)]
 pub(crate) struct RoomLine {
     pub number: u16,
@@ -27,14 +27,15 @@ pub(crate) struct RoomLine {
     /// Only if they are not those of the whole booking. For a no-show, the word for that.
     pub dates: Option<String>,
     /// With its taxes, and without extras. `None` for a room that was cancelled.
-    pub price: Option<String>,
+    pub price: Option<Money>,
     /// Its cancellation terms, if the rooms have different ones.
     pub terms: Option<String>,
 }
 
 impl RoomLine {
     /// Without dates, price and terms.
-    pub fn of(stay: &Stay, hotel: &HotelView, locale: Locale) -> Self {
+    pub fn new(stay: &Stay, hotel: &HotelView) -> Self {
+        let locale = hotel.locale;
         let meals = stay.meal_plan.map(|meals| guest_texts::meals(locale, meals));
         let rate = std::iter::once(hotel.text(&stay.plan_name)).chain(meals.as_deref());
         Self {
@@ -72,9 +73,9 @@ impl RoomLine {
                         StayStatus::NoShow => Some(text!(locale, "event-no-show")),
                         _ => has_own_dates.then(|| format!("{} – {}", day(from), day(to))),
                     },
-                    price: Some(amount(locale, price, quote.currency)),
+                    price: Some(Money::new(price, quote.currency)),
                     terms: (terms_differ && own.len() == 1).then(|| terms::of_offer(part, locale, now)),
-                    ..Self::of(stay, hotel, locale)
+                    ..Self::new(stay, hotel)
                 }
             }));
         }

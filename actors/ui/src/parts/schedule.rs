@@ -3,11 +3,11 @@
 use contracts::reservations::{
     Deposit, FolioItem, Quote, Reservation, ScheduledCharge, Status, StayChange, TransferTerms,
 };
-use domain::{Currency, Date, TaxAmount};
+use domain::{Currency, Date, Money, TaxAmount};
 use protocol::Timestamp;
 use serde::Serialize;
 
-use crate::kit::format::{self, amount};
+use crate::kit::format::{self, amount, money};
 use crate::kit::{Locale, text};
 use crate::parts::view::PriceLine;
 
@@ -200,9 +200,11 @@ impl Schedule {
             (text!(locale, "schedule-hotel"), self.at_hotel),
             (text!(locale, "schedule-company"), self.company),
         ]);
-        let line =
-            |(text, part)| PriceLine { text, amount: amount(locale, part, self.currency), included: false };
-        parts.filter(|(_, part)| *part > 0).map(line).collect()
+        parts.filter(|(_, part)| *part > 0).map(|(text, part)| self.line(text, part)).collect()
+    }
+
+    fn line(&self, text: String, amount: i64) -> PriceLine {
+        PriceLine::new(text, Money::new(amount, self.currency))
     }
 
     /// [`Self::lines`] with the whole amount that the hotel will ask for, and the taxes in it.
@@ -212,9 +214,8 @@ impl Schedule {
         let mut lines = Self { at_hotel, ..self.clone() }.lines(locale, now);
         let key = if is_only_taxes { "price-at-hotel" } else { "price-of-which" };
         let taxes = self.local_taxes.iter().filter(|tax| tax.amount > 0).map(|tax| PriceLine {
-            text: text!(locale, key, tax = &tax.name),
-            amount: amount(locale, tax.amount, self.currency),
             included: !is_only_taxes,
+            ..self.line(text!(locale, key, tax = &tax.name), tax.amount)
         });
         let before_company = lines.len() - usize::from(self.company > 0);
         lines.splice(before_company..before_company, taxes);
@@ -223,7 +224,9 @@ impl Schedule {
 
     /// [`Self::lines`] as texts: `To pay now: €90.00`.
     pub fn texts(&self, locale: Locale, now: Timestamp) -> Vec<String> {
-        let text = |line: PriceLine| text!(locale, "schedule-line", label = line.text, amount = line.amount);
+        let text = |line: PriceLine| {
+            text!(locale, "schedule-line", label = line.text, amount = money(locale, line.amount))
+        };
         self.lines(locale, now).into_iter().map(text).collect()
     }
 
@@ -248,10 +251,7 @@ impl Schedule {
         let is_all_now = self.is_all_now() && !self.is_deferred() && self.company == 0;
         let mut lines = if is_all_now { Vec::new() } else { self.statement(locale, now) };
         if self.now == 0 && !lines.is_empty() {
-            lines.insert(
-                0,
-                PriceLine { text: text!(locale, "change-pay-now"), amount: price(0), included: false },
-            );
+            lines.insert(0, self.line(text!(locale, "change-pay-now"), 0));
         }
         let button = match (self.now > 0, self.is_all_now()) {
             (false, true) => text!(locale, "checkout-book"),

@@ -2,7 +2,7 @@
 
 use contracts::payments::rooms_text;
 use contracts::reservations::{Quote, Reservation};
-use domain::{Date, Hotel};
+use domain::{Date, Hotel, HotelTimes, Money, TaxAmount};
 use protocol::Timestamp;
 use serde::Serialize;
 
@@ -95,13 +95,10 @@ pub(crate) struct StaySummary {
     pub people: String,
     /// The meals in the price, if the hotel states them.
     pub meals: Option<String>,
-    pub arrive: String,
-    /// When check-in begins: `from 15:00`.
-    pub from: String,
-    pub leave: String,
-    /// When check-out ends: `until 11:00`.
-    pub until: String,
-    pub nights: String,
+    pub arrival: Date,
+    pub departure: Date,
+    pub times: HotelTimes,
+    pub nights: usize,
     pub price: Price,
     pub terms: String,
 }
@@ -111,8 +108,9 @@ pub(crate) struct StaySummary {
 pub(crate) struct Price {
     pub lines: Vec<PriceLine>,
     pub taxes: Vec<PriceLine>,
-    pub total: String,
-    pub total_label: String,
+    pub total: Money,
+    /// The key of a message.
+    pub total_label: &'static str,
     /// The charges payable at the hotel in addition to the total.
     pub at_hotel: Vec<PriceLine>,
 }
@@ -121,13 +119,19 @@ pub(crate) struct Price {
 #[derive(Debug, Clone, Serialize)]
 pub(crate) struct PriceLine {
     pub text: String,
-    pub amount: String,
+    pub amount: Money,
     pub included: bool,
+}
+
+impl PriceLine {
+    pub const fn new(text: String, amount: Money) -> Self {
+        Self { text, amount, included: false }
+    }
 }
 
 impl StaySummary {
     /// The stay of a quote, without the list of its rooms.
-    pub fn of(quote: &Quote, hotel: &HotelView, locale: Locale, now: Timestamp) -> Self {
+    pub fn new(quote: &Quote, hotel: &HotelView, locale: Locale, now: Timestamp) -> Self {
         let lang = hotel.language_of(&quote.room_name).to_owned();
         let quote = &hotel.translated(quote);
         let people = text!(locale, "party", guests = quote.guests, rooms = quote.rooms);
@@ -142,19 +146,18 @@ impl StaySummary {
             people: party::ages(locale, &quote.children)
                 .map_or_else(|| people.clone(), |ages| format!("{people} · {ages}")),
             meals: quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)),
-            arrive: format::near_day(locale, quote.stay.check_in(), now),
-            from: text!(locale, "from-time", time = format::time(locale, hotel.profile.times.check_in)),
-            leave: format::near_day(locale, quote.stay.check_out(), now),
-            until: text!(locale, "until-time", time = format::time(locale, hotel.profile.times.check_out)),
-            nights: text!(locale, "nights", nights = quote.nights_with_rooms().count()),
-            price: Price::of(quote, |_| None, locale),
+            arrival: quote.stay.check_in(),
+            departure: quote.stay.check_out(),
+            times: hotel.profile.times,
+            nights: quote.nights_with_rooms().count(),
+            price: Price::new(quote, |_| None, locale),
             terms: terms::of_offer(quote, locale, now),
         }
     }
 
     /// The stay of an offer for a new booking.
     pub fn offered(quote: &Quote, hotel: &HotelView, locale: Locale, now: Timestamp) -> Self {
-        let mut summary = Self::of(quote, hotel, locale, now);
+        let mut summary = Self::new(quote, hotel, locale, now);
         if quote.rooms > 1 {
             summary.rooms = RoomLine::all(quote, &quote.stays(&[], 0), hotel, now);
         }
@@ -164,14 +167,14 @@ impl StaySummary {
     /// The stay of a reservation, with the price of the nights stayed. After a move, each line names its rooms.
     pub fn booked(reservation: &Reservation, hotel: &HotelView, locale: Locale, now: Timestamp) -> Self {
         let quote = reservation.price();
-        let mut summary = Self::of(&quote, hotel, locale, now);
+        let mut summary = Self::new(&quote, hotel, locale, now);
         if quote.stay.nights().any(|night| reservation.other_rooms_on(night).is_some()) {
             let rooms_on = |night| {
                 let (rooms, name) =
                     reservation.other_rooms_on(night).unwrap_or((quote.rooms, &quote.room_name));
                 Some(rooms_text(rooms, hotel.text(name)))
             };
-            summary.price.lines = Price::of(&hotel.translated(&quote), rooms_on, locale).lines;
+            summary.price.lines = Price::new(&hotel.translated(&quote), rooms_on, locale).lines;
         }
         let stays = &reservation.stays;
         if stays.len() + reservation.cancelled_stays.len() > 1 || stays[0].guest_name.is_some() {
@@ -182,54 +185,43 @@ impl StaySummary {
             summary.rooms.iter_mut().for_each(|room| room.price = None);
         }
         summary.terms = terms::of_booking(reservation, locale, now);
-        summary.leave = format::near_day(locale, reservation.departure(), now);
+        summary.departure = reservation.departure();
         summary
     }
 }
 
 impl Price {
-    fn of(quote: &Quote, rooms_on: impl Fn(Date) -> Option<String>, locale: Locale) -> Self {
-        let line = |text: String, sum: i64, included| PriceLine {
-            text,
-            amount: amount(locale, sum, quote.currency),
-            included,
-        };
+    fn new(quote: &Quote, rooms_on: impl Fn(Date) -> Option<String>, locale: Locale) -> Self {
+        let line = |text, sum| PriceLine::new(text, Money::new(sum, quote.currency));
         let nights: Vec<_> =
             quote.nights_with_rooms().map(|(night, price)| (night, (price, rooms_on(night)))).collect();
         let lines = group_nights(&nights).into_iter().map(|(first, last, (price, rooms))| {
             let length = last.0 - first.0 + 1;
+            let date = format::day_month(locale, first);
             let text = if length == 1 {
-                text!(locale, "price-night", date = format::day_month(locale, first))
+                text!(locale, "price-night", date = date)
             } else {
-                let date = format::day_month(locale, first);
                 let price = amount(locale, price, quote.currency);
                 text!(locale, "price-nights", nights = length, date = date, price = price)
             };
             let text = rooms.map_or_else(|| text.clone(), |rooms| format!("{text} · {rooms}"));
-            line(text, price.saturating_mul(i64::from(length)), false)
+            line(text, price.saturating_mul(i64::from(length)))
         });
-        let extra =
-            |booked| line(guest_texts::extra_text(locale, booked), booked.price(quote.currency), false);
-        let taxes = quote.all_taxes();
-        let tax = |tax: &domain::TaxAmount| {
+        let extra = |booked| line(guest_texts::extra_text(locale, booked), booked.price(quote.currency));
+        let mut taxes = quote.all_taxes();
+        // Included taxes are part of the nights, so they stand under these.
+        taxes.sort_by_key(|tax| !tax.included);
+        let tax = |tax: &TaxAmount| {
             let label = guest_texts::tax_label(locale, tax, quote.currency);
             let text = if tax.included { text!(locale, "price-of-which", tax = label) } else { label };
-            line(text, tax.amount, tax.included)
+            PriceLine { included: tax.included, ..line(text, tax.amount) }
         };
-        let at_hotel = |tax: &domain::TaxAmount| {
-            line(text!(locale, "price-at-hotel", tax = &tax.name), tax.amount, false)
-        };
+        let at_hotel = |tax: &TaxAmount| line(text!(locale, "price-at-hotel", tax = &tax.name), tax.amount);
         Self {
             lines: lines.chain(quote.extras.iter().map(extra)).collect(),
-            // Included taxes are part of the nights, so they stand under these.
-            taxes: taxes
-                .iter()
-                .filter(|tax| tax.included)
-                .chain(taxes.iter().filter(|tax| !tax.included))
-                .map(tax)
-                .collect(),
-            total: amount(locale, quote.total, quote.currency),
-            total_label: text!(locale, "price-total"),
+            taxes: taxes.iter().map(tax).collect(),
+            total: Money::new(quote.total, quote.currency),
+            total_label: "price-total",
             at_hotel: quote.taxes_at_hotel.iter().map(at_hotel).collect(),
         }
     }
@@ -245,14 +237,8 @@ pub(crate) fn savings(locale: Locale, quote: &Quote) -> Option<String> {
 
 /// Groups consecutive nights with the same price: first night, last night, price.
 fn group_nights<P: Clone + PartialEq>(nights: &[(Date, P)]) -> Vec<(Date, Date, P)> {
-    let mut groups: Vec<(Date, Date, P)> = Vec::new();
-    for (night, price) in nights {
-        match groups.last_mut() {
-            Some((_, last, same)) if same == price && last.plus_days(1) == *night => *last = *night,
-            Some(_) | None => groups.push((*night, *night, price.clone())),
-        }
-    }
-    groups
+    let runs = nights.chunk_by(|(night, price), (next, same)| price == same && night.plus_days(1) == *next);
+    runs.map(|run| (run[0].0, run[run.len() - 1].0, run[0].1.clone())).collect()
 }
 
 #[cfg(test)]

@@ -55,11 +55,8 @@ struct AccountPage {
     password_form: FormView,
     close_form: FormView,
     password_min: usize,
-    email: String,
-    pending_email: Option<String>,
-    unverified: bool,
-    /// The day on which it was turned on.
-    two_step: Option<String>,
+    account: Account,
+    two_step: Option<two_step::Status>,
     sessions: SessionsView,
     passkeys: PasskeysView,
 }
@@ -221,16 +218,14 @@ async fn page(
 ) -> Result<Response, PageError> {
     let mut page = AccountPage {
         sessions: SessionsView::of(context, call).await?,
-        two_step: two_step::status(context, &account).await?.map(|status| status.since),
+        two_step: two_step::status(context, &account).await?,
         passkeys: PasskeysView::of(context, &account).await?,
         form: profile_form(context, &account).view(),
         email_form: Form::<EmailChange>::new(context).view(),
         password_form: Form::<PasswordChange>::new(context).view(),
         close_form: Form::<Closure>::new(context).view(),
         password_min: PASSWORD_CHARS_MIN,
-        email: account.email,
-        pending_email: account.pending_email,
-        unverified: !account.verified,
+        account,
     };
     submitted(&mut page);
     context.show_form(&text!(context.locale, "account-title"), &page)

@@ -2,7 +2,7 @@
 //!
 //! That page has an address of its own, so that Back from a deposit never leads to a form for the rest.
 
-use contracts::payments::{BankMode, Payment};
+use contracts::payments::Payment;
 use contracts::reservations::{Collection, RequestReason, Reservation, Status};
 use domain::Money;
 use poem::{Response, handler};
@@ -11,7 +11,6 @@ use serde::Serialize;
 use super::card::{self, CardFields, Due};
 use super::lookup::{self, Visitor};
 use super::{expected, pay};
-use crate::kit::format::{amount, money};
 use crate::kit::{Fields, FormView, Locale, PageContext, PageError, template, text};
 use crate::parts::schedule::Schedule;
 use crate::parts::view::{PriceLine, StaySummary};
@@ -19,16 +18,15 @@ use crate::parts::view::{PriceLine, StaySummary};
 #[derive(Serialize)]
 pub(super) struct Balance {
     /// From the arrival on: the sum of the booker's bill.
-    billed: Option<String>,
-    paid: String,
-    has_paid: bool,
+    billed: Option<Money>,
+    paid: Money,
     card: Option<String>,
     lines: Vec<PriceLine>,
     /// The account and the reference, while the guest is asked to pay.
     transfer: Vec<(String, String)>,
     pub reason: Option<String>,
     /// The amount that this visitor can pay.
-    pub pay: Option<String>,
+    pub pay: Option<Money>,
 }
 
 #[derive(Serialize)]
@@ -38,7 +36,7 @@ struct BalancePage {
     expected: String,
     stay: StaySummary,
     balance: Option<Balance>,
-    amount: String,
+    amount: Money,
     bank: CardFields,
 }
 template!(BalancePage, "site/balance.html");
@@ -95,8 +93,8 @@ pub(super) fn card(context: &PageContext, booking: &Reservation, visitor: Visito
     if !booking.was_confirmed() && !is_held {
         return None;
     }
-    let can_pay = visitor != Visitor::Staff && context.site.dependencies.bank.mode != BankMode::None;
-    let to_pay = payable(booking).filter(|_| can_pay).map(|due| money(locale, due));
+    let can_pay = visitor != Visitor::Staff && context.site.has_bank();
+    let pay = payable(booking).filter(|_| can_pay);
     let label = booking.dues.card.as_ref().map(|card| card.label.as_str());
     let card = label.map(|card| match booking.status() {
         _ if is_charging(booking) => text!(locale, "balance-charging", card = card),
@@ -106,27 +104,18 @@ pub(super) fn card(context: &PageContext, booking: &Reservation, visitor: Visito
         _ => text!(locale, "balance-card", card = card),
     });
     let now = context.hotel_now;
-    let price = |sum| amount(locale, sum, booking.currency);
+    let price = |sum| Money::new(sum, booking.currency);
     let lines = match booking.status() {
         Status::Held => Schedule::of_hold(booking, booking.due_in_advance()).statement(locale, now),
         Status::CheckedOut if totals.due > 0 => {
-            vec![PriceLine { text: text!(locale, "folio-due"), amount: price(totals.due), included: false }]
+            vec![PriceLine::new(text!(locale, "folio-due"), price(totals.due))]
         }
         _ => Schedule::of_booking(booking, now).statement(locale, now),
     };
     let is_asked = booking.deposit_due() > 0 || is_asked_for(booking);
     let transfer = if is_asked { guest_texts::transfer_rows(locale, booking) } else { Vec::new() };
-    let reason = reason(locale, booking).filter(|_| to_pay.is_some());
-    Some(Balance {
-        billed: billed(booking).map(|sum| money(locale, sum)),
-        paid: price(totals.paid),
-        has_paid: totals.paid != 0,
-        card,
-        lines,
-        transfer,
-        reason,
-        pay: to_pay,
-    })
+    let reason = reason(locale, booking).filter(|_| pay.is_some());
+    Some(Balance { billed: billed(booking), paid: price(totals.paid), card, lines, transfer, reason, pay })
 }
 
 #[handler]
@@ -153,8 +142,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     let hotel = lookup::hotel(&mut context, booking.hotel).await?;
     let bank = card::form(&context, booking.hotel).await;
     let stay = StaySummary::booked(booking, &hotel, locale, context.hotel_now);
-    let amount = money(locale, due);
     let balance = card(&context, booking, opened.visitor);
-    let title = text!(locale, "pay-amount", amount = &amount);
-    context.show_form(&title, &BalancePage { href, form, expected, stay, balance, amount, bank })
+    let view = BalancePage { href, form, expected, stay, balance, amount: due, bank };
+    context.show_form(&card::pay_label(locale, due), &view)
 }

@@ -37,12 +37,11 @@ pub(super) fn view(
             && stays().any(|other| other.number != number && other.adults > 0)
     };
     let can_name = matches!(booking.status(), Status::Held | Status::Confirmed | Status::CheckedIn);
-    let cancelled = booking.cancelled_stays.iter().map(|stay| RoomLine::of(stay, hotel, context.locale));
     BookedRooms {
         can_name: can_name && booking.booker.erased_at.is_none(),
         to_change: stays().filter(|_| can_change).map(|stay| stay.number).collect(),
         to_cancel: stays().map(|stay| stay.number).filter(|number| can_cancel(*number)).collect(),
-        cancelled: cancelled.collect(),
+        cancelled: booking.cancelled_stays.iter().map(|stay| RoomLine::new(stay, hotel)).collect(),
     }
 }
 

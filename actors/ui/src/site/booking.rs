@@ -1,7 +1,7 @@
 //! A booking: its number, price and terms, next steps, and the cancellation deadline.
 
 use contracts::payments::{ListReservationPayments, Payment, PaymentStatus};
-use contracts::reservations::{BookingNumber, Guest, Payer, RefundStatus, Reservation, Status};
+use contracts::reservations::{Booker, BookingNumber, Payer, RefundStatus, Reservation, Status};
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -23,15 +23,14 @@ struct BookingPage<'a> {
     status: StatusLabel,
     stay: StaySummary,
     number: String,
-    guest: &'a Guest,
+    booker: &'a Booker,
     dial: Option<String>,
-    reference: Option<&'a str>,
-    requests: Option<&'a str>,
-    arrival: Option<String>,
     invoice: Option<String>,
     hold: Option<Countdown>,
     refund: String,
-    next: Vec<String>,
+    /// Whether the page lists the steps until the arrival.
+    is_ahead: bool,
+    hotel_phone: Option<&'a str>,
     timeline: Vec<timeline::EventLine>,
     balance: Option<balance::Balance>,
     rooms: booked_rooms::BookedRooms,
@@ -88,8 +87,6 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let locale = context.locale;
     let now = context.hotel_now;
     let hotel = lookup::hotel(&mut context, booking.hotel).await?;
-    let change = booking.pending_change();
-    let guest = &booking.booker.guest;
     let is_staff = visitor == Visitor::Staff;
     let is_held = booking.status() == Status::Held;
     let link = opened.link().filter(|_| booking.status().takes_rooms() && !is_held);
@@ -101,19 +98,17 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         enquiry: offers_enquiry.then(|| super::enquiry::of_hold(&context, booking)),
         href: opened.href(),
         hotel_id: booking.hotel.to_string(),
-        state: State::of(&context, &opened, &hotel, balance.as_ref(), review.as_ref()),
+        state: State::new(&context, &opened, &hotel, balance.as_ref(), review.as_ref()),
         status: status_label(booking),
         stay: StaySummary::booked(booking, &hotel, locale, now).without_paid_taxes(booking),
         number: BookingNumber::from(booking.id).to_string(),
-        guest,
-        dial: guest.phone.as_deref().map(format::dialled),
-        reference: booking.booker.reference.as_deref(),
-        requests: booking.booker.requests.as_deref(),
-        arrival: booking.booker.details.arrival.map(|time| format::time(locale, time)),
+        booker: &booking.booker,
+        dial: booking.booker.guest.phone.as_deref().map(format::dialled),
         invoice: booking.booker.details.invoice.as_ref().map(prose::invoice_text),
         hold: countdown::of_booking(&context, booking, "hold-room-expired"),
         refund: refund(locale, booking),
-        next: if is_staff { Vec::new() } else { next(&context, booking, &hotel) },
+        is_ahead: !is_staff && booking.status() == Status::Confirmed && !is_over(&context, booking, &hotel),
+        hotel_phone: hotel.profile.phone.as_deref(),
         timeline: timeline::view(locale, booking),
         balance,
         rooms: booked_rooms::view(&context, booking, &hotel, visitor),
@@ -129,7 +124,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         is_registered: booking.unregistered_stay().is_none(),
         was_confirmed: booking.was_confirmed(),
         can_change: change::can_change(booking, visitor, now),
-        change_waits: change.is_some(),
+        change_waits: booking.pending_change().is_some(),
         can_cancel: booking.guest_can_cancel_at(now),
         is_option: booking.open_option().is_some(),
     };
@@ -165,30 +160,6 @@ fn refund(locale: Locale, reservation: &Reservation) -> String {
     let sentences =
         refunds.map(|(key, sum)| text!(locale, key, amount = format::amount(locale, sum, own.currency)));
     locale.language.join_sentences(&sentences.collect::<Vec<_>>())
-}
-
-fn next(context: &PageContext, reservation: &Reservation, hotel: &HotelView) -> Vec<String> {
-    let locale = context.locale;
-    if reservation.status() != Status::Confirmed || is_over(context, reservation, hotel) {
-        return Vec::new();
-    }
-    let received = if reservation.booker.requests.is_some() {
-        "booking-next-hotel-requests"
-    } else {
-        "booking-next-hotel"
-    };
-    let time = format::time(locale, hotel.profile.times.check_in);
-    let mut next = vec![
-        text!(
-            locale,
-            "booking-next-mail",
-            email = reservation.booker.guest.email.as_deref().unwrap_or_default()
-        ),
-        text!(locale, received, hotel = &hotel.profile.name),
-        text!(locale, "booking-next-arrival", time = time, place = hotel.place()),
-    ];
-    next.extend(hotel.profile.phone.as_ref().map(|phone| text!(locale, "booking-next-phone", phone = phone)));
-    next
 }
 
 /// The payments, the oldest first. The page is shown without them while `payments` is unavailable.

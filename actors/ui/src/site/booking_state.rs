@@ -1,6 +1,7 @@
 //! The head of a booking's page: its status in words, and the guest's next step.
 
 use contracts::reservations::{Awaited, CancelledBy, Reservation, Status, StayChange};
+use domain::Money;
 use serde::Serialize;
 
 use super::balance::Balance;
@@ -8,6 +9,7 @@ use super::lookup::{OpenedBooking, Visitor};
 use super::review::ReviewCard;
 use super::{check_in, confirm};
 use crate::kit::{Locale, PageContext, format, text};
+use crate::parts::card::pay_label;
 use crate::parts::schedule::Schedule;
 use crate::parts::view::HotelView;
 
@@ -28,7 +30,7 @@ struct NextStep {
 }
 
 impl State {
-    pub fn of(
+    pub fn new(
         context: &PageContext,
         opened: &OpenedBooking,
         hotel: &HotelView,
@@ -45,10 +47,9 @@ impl State {
         }
         let step = |page: &str, label| NextStep { href: format!("{}/{page}", opened.href()), label };
         let is_due = booking.deposit_due() > 0 || booking.status() == Status::CheckedOut;
-        let pay = balance
-            .filter(|balance| is_due || balance.reason.is_some())
-            .and_then(|balance| balance.pay.as_ref());
-        let pay = pay.map(|amount| step("balance", text!(locale, "pay-amount", amount = amount)));
+        let pay =
+            balance.filter(|balance| is_due || balance.reason.is_some()).and_then(|balance| balance.pay);
+        let pay = pay.map(|amount| step("balance", pay_label(locale, amount)));
         let review = review
             .filter(|review| review.status.is_none())
             .map(|_| step("review", text!(locale, "review-write")));
@@ -64,11 +65,8 @@ fn change_state(locale: Locale, reservation: &Reservation, change: &StayChange) 
     let stay = change.quote.stay;
     let day = |date| format::day(locale, date);
     let text = text!(locale, "change-unpaid-text", from = day(stay.check_in()), to = day(stay.check_out()));
-    let amount = format::amount(locale, change.payable, change.quote.currency);
-    let pay = NextStep {
-        href: format!("/bookings/{}/pay", reservation.id),
-        label: text!(locale, "pay-amount", amount = amount),
-    };
+    let label = pay_label(locale, Money::new(change.payable, change.quote.currency));
+    let pay = NextStep { href: format!("/bookings/{}/pay", reservation.id), label };
     State { tone: "heed", icon: "clock", title: text!(locale, "change-unpaid"), text, primary: Some(pay) }
 }
 
@@ -160,10 +158,10 @@ fn held_texts(locale: Locale, hold: &Reservation) -> (String, String) {
         Some(Awaited::EmailCode | Awaited::Confirmation) => {
             (text!(locale, "booking-needs-confirmation"), text!(locale, "confirm-title"))
         }
-        Some(Awaited::Payment) | None => {
-            let amount = format::amount(locale, hold.due_now(), hold.currency);
-            (text!(locale, "booking-unpaid-text"), text!(locale, "pay-amount", amount = amount))
-        }
+        Some(Awaited::Payment) | None => (
+            text!(locale, "booking-unpaid-text"),
+            pay_label(locale, Money::new(hold.due_now(), hold.currency)),
+        ),
     }
 }
 

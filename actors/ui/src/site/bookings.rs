@@ -4,14 +4,14 @@ use std::collections::BTreeMap;
 
 use contracts::reservations::{GetReservation, Position, Reservation, Status, merge_pages};
 use contracts::ui::ListOpenedBookings;
-use domain::{Date, HotelId, ReservationId};
+use domain::{Date, HotelId, Money, ReservationId, StayDates};
 use futures::future::join_all;
 use group::{Call, Failure};
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::{balance, booking, lookup, review};
-use crate::kit::format::{self, money, today_in};
+use crate::kit::format::today_in;
 use crate::kit::{Fields, PageContext, PageError, template, text};
 use crate::parts::picture::{self, Picture};
 use crate::parts::view::HotelView;
@@ -41,9 +41,10 @@ struct BookingRow {
     hotel: String,
     place: String,
     picture: Picture,
-    dates: String,
+    dates: StayDates,
+    nights: u32,
     status: booking::StatusLabel,
-    total: String,
+    total: Money,
     lacks_review: bool,
 }
 
@@ -53,21 +54,21 @@ pub(super) async fn bookings(mut context: PageContext, fields: Fields) -> Result
     let call = context.as_visitor().await?;
     let missing = group::Missing::default();
     let (own, next) = list(&context, &call, after, &missing).await?;
-    let mut found: BTreeMap<ReservationId, Reservation> = own.into_iter().map(|one| (one.id, one)).collect();
+    let mut by_id: BTreeMap<ReservationId, Reservation> = own.into_iter().map(|one| (one.id, one)).collect();
     if after.is_none() {
         if context.session.user.is_some() {
             let call = context.on_behalf_of(&context.session.guest).await?;
-            found.extend(list(&context, &call, None, &missing).await?.0.into_iter().map(|one| (one.id, one)));
+            by_id.extend(list(&context, &call, None, &missing).await?.0.into_iter().map(|one| (one.id, one)));
         }
         for one in opened_by_link(&context).await? {
-            found.entry(one.id).or_insert(one);
+            by_id.entry(one.id).or_insert(one);
         }
     }
-    let hotels = hotels(&context, found.values().map(|reservation| reservation.hotel)).await;
+    let hotels = hotels(&context, by_id.values().map(|reservation| reservation.hotel)).await;
     let today = today_in(context.now, "UTC");
     let mut groups = ["bookings-current", "bookings-upcoming", "bookings-past", "bookings-cancelled"]
         .map(|title| BookingGroup { title, bookings: Vec::new() });
-    let mut sorted: Vec<_> = found.into_values().collect();
+    let mut sorted: Vec<_> = by_id.into_values().collect();
     sorted.sort_by_key(|one| (one.dates().check_in(), one.id));
     let with_hotels = sorted.iter().filter_map(|one| Some((one, hotels.get(&one.hotel)?)));
     let rows = with_hotels.map(async |(one, hotel)| {
@@ -133,24 +134,15 @@ async fn hotels(
 }
 
 async fn row(context: &PageContext, one: &Reservation, hotel: &HotelView) -> BookingRow {
-    let locale = context.locale;
-    let now = context.now;
-    let stay = one.dates();
-    let dates = text!(
-        locale,
-        "bookings-dates",
-        from = format::near_day(locale, stay.check_in(), now),
-        to = format::near_day(locale, stay.check_out(), now),
-        nights = stay.length()
-    );
     BookingRow {
         id: one.id.to_string(),
         hotel: hotel.profile.name.clone(),
         place: hotel.place(),
-        picture: hotel.picture(now, false),
-        dates,
+        picture: hotel.picture(context.now, false),
+        dates: one.dates(),
+        nights: one.dates().length(),
         status: booking::status_label(one),
-        total: money(locale, balance::billed(one).unwrap_or_else(|| one.total())),
+        total: balance::billed(one).unwrap_or_else(|| one.total()),
         lacks_review: review::is_missing(context, one, hotel).await,
     }
 }

@@ -1,6 +1,7 @@
 //! Cancelling a booking. The refund, or the fee that is still to pay, is shown first.
 
 use contracts::reservations::{Cancel, FolioItem, Refusal, Reservation, Status};
+use domain::Currency;
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -17,10 +18,11 @@ struct CancelPage {
     stay: StaySummary,
     by_staff: bool,
     is_on_credit: bool,
-    paid: String,
-    kept: Option<String>,
-    refund: String,
-    owed: Option<String>,
+    currency: Currency,
+    paid: i64,
+    kept: i64,
+    refund: i64,
+    owed: i64,
     collection: Option<String>,
     explanation: String,
 }
@@ -83,8 +85,6 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         }
         (_, None) => text!(locale, "cancel-never-free"),
     };
-    let price = |amount| format::amount(locale, amount, booking.currency);
-    let kept = paid - refund + owed;
     let view = CancelPage {
         href,
         form: expected::view(&context, &fields, None),
@@ -92,10 +92,11 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         stay: StaySummary::booked(booking, &hotel, locale, now),
         by_staff,
         is_on_credit,
-        paid: price(paid),
-        kept: (kept > 0).then(|| price(kept)),
-        refund: price(refund),
-        owed: (owed > 0).then(|| price(owed)),
+        currency: booking.currency,
+        paid,
+        kept: paid - refund + owed,
+        refund,
+        owed,
         collection: collection_text(locale, booking, owed),
         explanation,
     };

@@ -1,12 +1,11 @@
 //! Cancelling one of several rooms. The fee, and the refund or the amount that is left to pay, are shown first.
 
-use contracts::reservations::{CancelRoom, Refusal, Status};
+use contracts::reservations::{CancelRoom, Refusal, Status, StayChange};
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::lookup::{self, OpenedBooking};
 use super::{cancel, expected};
-use crate::kit::format::amount;
 use crate::kit::{Fields, FormView, PageContext, PageError, template, text};
 use crate::parts::rooms::RoomLine;
 use crate::parts::schedule::Schedule;
@@ -20,11 +19,8 @@ struct CancelRoomPage<'a> {
     hotel: &'a str,
     number: u16,
     rooms: Vec<RoomLine>,
-    total_before: String,
-    total: String,
-    fee: String,
-    paid: String,
-    refund: Option<String>,
+    change: &'a StayChange,
+    paid: i64,
     lines: Vec<PriceLine>,
     collection: Option<String>,
 }
@@ -66,7 +62,6 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         });
     }
     let hotel = lookup::hotel(&mut context, booking.hotel).await?;
-    let price = |sum| amount(locale, sum, booking.currency);
     let is_held = booking.status() == Status::Held;
     let schedule =
         if is_held { Schedule::of_offer(&change.quote) } else { Schedule::after(&change, booking, now) };
@@ -77,11 +72,8 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         hotel: &hotel.profile.name,
         number: room,
         rooms: RoomLine::all(&booking.as_quote(), &booking.stays, &hotel, now),
-        total_before: price(change.total_before),
-        total: price(change.quote.total),
-        fee: price(change.penalty),
-        paid: price(booking.paid()),
-        refund: (change.refund > 0).then(|| price(change.refund)),
+        change: &change,
+        paid: booking.paid(),
         lines: schedule.lines(locale, now),
         collection: cancel::collection_text(locale, booking, schedule.now).filter(|_| !is_held),
     };

@@ -3,10 +3,10 @@
 //! With `room` in its address, the page changes only the room with that number.
 
 use contracts::reservations::{
-    CHANGE_OFFER_CHARS_MAX, ChangeStatus, ChangeStay, GetOffers, Quote, Refusal, Reservation, Status, Stay,
-    StayChange, TimelineEvent, WithdrawChange,
+    CHANGE_OFFER_CHARS_MAX, ChangeStatus, ChangeStay, FolioItem, GetOffers, Quote, Refusal, Reservation,
+    Status, Stay, StayChange, TimelineEvent, WithdrawChange,
 };
-use domain::StayDates;
+use domain::{Money, StayDates};
 use group::Failure;
 use input::{Input, Text};
 use poem::{Response, handler};
@@ -18,7 +18,7 @@ use super::checkout::busy_network_text;
 use super::lookup::{self, OpenedBooking, Visitor};
 use super::search::SearchForm;
 use crate::kit::form::redirect_with_failure;
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, escape, format, template, text};
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, escape, template, text};
 use crate::parts::extras::{self, ExtraField};
 use crate::parts::rooms::{RoomLine, StayNumber};
 use crate::parts::view::{HotelView, Price, PriceLine, StaySummary};
@@ -83,31 +83,25 @@ pub(super) fn stay_to_pay(
     hotel: &HotelView,
 ) -> StaySummary {
     let locale = context.locale;
-    let mut stay = StaySummary::of(&change.quote, hotel, locale, context.hotel_now);
+    let mut stay = StaySummary::new(&change.quote, hotel, locale, context.hotel_now);
     if change.quote.rooms > 1 {
         let stays = change.quote.stays(&booking.stays, booking.last_stay_number());
         stay.rooms = RoomLine::all(&change.quote, &stays, hotel, context.hotel_now);
     }
-    let price = |amount| format::amount(locale, amount, change.quote.currency);
-    let line = |text, amount| PriceLine { text, amount, included: false };
+    let price = |amount| Money::new(amount, change.quote.currency);
     let mut lines = vec![
-        line(text!(locale, "change-total"), price(change.quote.total)),
-        line(text!(locale, "change-total-before"), price(change.total_before)),
+        PriceLine::new(text!(locale, "change-total"), price(change.quote.total)),
+        PriceLine::new(text!(locale, "change-total-before"), price(change.total_before)),
     ];
     if change.penalty > 0 {
-        let fee = guest_texts::folio_text(
-            locale,
-            &contracts::reservations::FolioItem::Fee { kind: change.fee_kind() },
-            change.penalty,
-        );
-        lines.push(line(fee, price(change.penalty)));
+        let fee =
+            guest_texts::folio_text(locale, &FolioItem::Fee { kind: change.fee_kind() }, change.penalty);
+        lines.push(PriceLine::new(fee, price(change.penalty)));
     }
     let total = price(change.payable);
-    let total_label = text!(locale, "change-pay-now");
-    StaySummary {
-        price: Price { lines, taxes: Vec::new(), total, total_label, at_hotel: Vec::new() },
-        ..stay
-    }
+    stay.price =
+        Price { lines, taxes: Vec::new(), total, total_label: "change-pay-now", at_hotel: Vec::new() };
+    stay
 }
 
 #[handler]
@@ -175,8 +169,8 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
             ..GetOffers::new(booking.hotel, stay, guests, search.rooms.into())
         };
         match context.attempt(&opened.call, request).await? {
-            Ok(found) => {
-                for offer in found.offers {
+            Ok(reply) => {
+                for offer in reply.offers {
                     match change_offers::view(&context, &opened, &hotel, offer.quote).await? {
                         Ok(view) => offers.push(view),
                         Err(refusal) => notice = Some(wording::for_guests(context.locale, &refusal)),

@@ -1,6 +1,7 @@
 //! The offers on the page that changes a booking.
 
 use contracts::reservations::{ChangeOffer, ChangeStay, ChangedReservation, Quote, Refusal, Status};
+use domain::{Money, StayDates};
 use serde::Serialize;
 
 use super::lookup::{OpenedBooking, Visitor};
@@ -18,9 +19,9 @@ pub(super) struct OfferCard {
     room: String,
     rate: String,
     meals: Option<String>,
-    dates: String,
+    dates: StayDates,
     extras: Vec<String>,
-    total: String,
+    total: Money,
     difference: String,
     at_hotel: Vec<String>,
     payments: Vec<String>,
@@ -97,13 +98,9 @@ pub(super) async fn view(
         room: name,
         rate: room.plan_name.clone(),
         meals: room.meal_plan.map(|meals| guest_texts::meals(locale, meals)),
-        dates: format!(
-            "{} – {}",
-            format::day(locale, room.stay.check_in()),
-            format::day(locale, room.stay.check_out())
-        ),
+        dates: room.stay,
         extras: quote.extras.iter().map(|booked| guest_texts::extra_text(locale, booked)).collect(),
-        total: price(quote.total),
+        total: Money::new(quote.total, quote.currency),
         difference: note,
         at_hotel: taxes_at_hotel(locale, &quote.taxes_at_hotel, quote.currency),
         payments,

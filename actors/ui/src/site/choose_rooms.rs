@@ -14,7 +14,7 @@ use serde::Serialize;
 use super::hotel::Rate;
 use super::search::{GUESTS_MAX, ROOMS_MAX, SearchForm};
 use super::{checkout, hotel, lookup, sealed_offer};
-use crate::kit::{Fields, PageContext, PageError, format, template, text};
+use crate::kit::{Fields, PageContext, PageError, template, text};
 use crate::parts::party;
 use crate::parts::view::HotelView;
 
@@ -40,8 +40,6 @@ struct ChooseRoomsPage<'a> {
     back_href: String,
     /// The key of a message.
     notice: Option<&'static str>,
-    arrive: String,
-    leave: String,
     nights: u32,
     search: &'a SearchForm,
     places: &'a [usize],
@@ -85,8 +83,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let hotel = lookup::hotel(&mut context, id).await?;
     lookup::set_time(&mut context, id).await;
     let locale = context.locale;
-    let now = context.hotel_now;
-    let mut search = SearchForm::of(&fields, now, locale);
+    let mut search = SearchForm::of(&fields, context.hotel_now, locale);
     search.children.sort_unstable();
     let back_href = format!("/hotels/{id}?{}#rooms", search.query());
     let is_possible =
@@ -135,8 +132,6 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         hotel_id: id.to_string(),
         back_href,
         notice,
-        arrive: format::near_day(locale, stay.check_in(), now),
-        leave: format::near_day(locale, stay.check_out(), now),
         nights: stay.length(),
         search: &search,
         places: &places,
@@ -209,7 +204,7 @@ impl Room {
             room: hotel.text(&quote.room_name),
             lang: hotel.language_of(&quote.room_name),
             chosen: self.chosen() == Some(quote),
-            rate: Rate::of(context, hotel, quote, quote.rate_plan.to_string()),
+            rate: Rate::new(context, hotel, quote, quote.rate_plan.to_string()),
         };
         RoomView {
             people: party::of_room(context.locale, party),
@@ -281,7 +276,7 @@ impl Shop<'_> {
 
     async fn quotes(&self, request: GetOffers) -> Result<Vec<Quote>, PageError> {
         match self.context.attempt(&self.context.anonymous(), request).await? {
-            Ok(found) => Ok(found.offers.into_iter().map(|offer| offer.quote).collect()),
+            Ok(reply) => Ok(reply.offers.into_iter().map(|offer| offer.quote).collect()),
             Err(Refusal::NoSuchHotel) => Err(PageError::NotFound),
             Err(_) => Ok(Vec::new()),
         }

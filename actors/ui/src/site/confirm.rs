@@ -3,6 +3,7 @@
 use contracts::reservations::{
     Awaited, Cancel, EmailCheck, EmailCode, Guest, InvalidField, Refusal, Reservation, UpdateReservation,
 };
+use domain::Money;
 use domain::input::Email;
 use group::Call;
 use input::{Input, Text};
@@ -11,7 +12,6 @@ use serde::Serialize;
 
 use super::card::Due;
 use super::lookup::{self, OpenedBooking};
-use crate::kit::format::money;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, or_refusal, template, text};
 use crate::parts::countdown::{self, Countdown};
 use crate::parts::schedule::{PaymentTerms, Schedule};
@@ -44,7 +44,7 @@ struct ConfirmPage<'a> {
     asks_code: bool,
     can_mail: bool,
     /// The total, once the codes are used up.
-    pay_instead: Option<String>,
+    pay_instead: Option<Money>,
     hold: Option<Countdown>,
     enquiry: Option<String>,
 }
@@ -147,7 +147,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         email: hold.booker.guest.email.as_deref().unwrap_or_default(),
         asks_code,
         can_mail: hold.booker.email_check.mails < EmailCheck::MAILS_MAX,
-        pay_instead: (asks_code && hold.booker.email_check.is_used_up()).then(|| money(locale, hold.total())),
+        pay_instead: (asks_code && hold.booker.email_check.is_used_up()).then(|| hold.total()),
         enquiry: hold.booker.email_check.is_used_up().then(|| super::enquiry::of_hold(&context, hold)),
         hold: countdown::of_booking(&context, hold, "hold-room-expired-unpaid"),
     };

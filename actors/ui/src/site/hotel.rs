@@ -3,9 +3,9 @@
 //! The search, the calendar and the rooms are one form, so that every button acts on the values that are shown. See [`Pressed`].
 
 use contracts::Explain;
-use contracts::reservations::{GetOffers, Offer, Quote, Refusal};
+use contracts::reservations::{BlockInvitation, GetOffers, Offer, Quote, Refusal};
 use contracts::search::ListPhotos;
-use domain::{Hotel, HotelId, StayDates};
+use domain::{Hotel, HotelId, Money, StayDates};
 use group::Failure;
 use input::{Input, Text};
 use poem::{Response, handler};
@@ -14,11 +14,10 @@ use serde::Serialize;
 use super::facts::{Fact, Rating, amenity, by_popularity, distance, per_night, rating};
 use super::hotel_policies::{Policy, policies};
 use super::hotel_reviews::{self, Reviews};
-use super::invitation::{self, Invitation};
 use super::price_calendar::{self, PriceCalendar};
 use super::room_details::RoomDetails;
 use super::search::{ROOMS_MAX, SearchForm};
-use super::{checkout, choose_rooms, lookup, sealed_offer, structured_data};
+use super::{checkout, choose_rooms, invitation, lookup, sealed_offer, structured_data};
 use crate::kit::{Fields, Form, Locale, PageContext, PageError, escape, format, or_refusal, template, text};
 use crate::parts::party::taxes_at_hotel;
 use crate::parts::picture::{self, Photo, Picture, is_shown};
@@ -50,7 +49,7 @@ struct HotelPage<'a> {
     back_href: Option<String>,
     hotel: Profile<'a>,
     calendar: Option<PriceCalendar>,
-    invitation: Option<Invitation>,
+    invitation: Option<BlockInvitation>,
     reviews: Option<Reviews>,
     rooms: Vec<Room<'a>>,
     /// The cheapest different rooms for the party, and their lines.
@@ -114,11 +113,11 @@ pub(super) struct Rate<'a> {
     payment: Option<PaymentSummary>,
     /// Otherwise its button leads to an enquiry.
     is_bookable: bool,
-    total: String,
+    total: Money,
     savings: Option<String>,
     /// The compulsory charges in the total.
     included: Option<String>,
-    per_night: String,
+    per_night: Money,
     at_hotel: Vec<String>,
 }
 
@@ -172,7 +171,6 @@ pub(super) async fn page(
     let profile = &hotel.profile;
     let locale = context.locale;
     let now = context.hotel_now;
-    let site = context.site.clone();
     let (calendar, reviews) = futures::join!(
         price_calendar::of_hotel(&context, &fields, &search, profile, offers.is_empty()),
         hotel_reviews::of_hotel(&context, id, &fields, &search),
@@ -181,19 +179,14 @@ pub(super) async fn page(
         context.client().call(&context.anonymous(), ListPhotos { hotel: id }).await.unwrap_or_default();
     let time = format::time(locale, profile.times.check_in);
     let city = locale.language.join([hotel.city.as_str(), hotel.country.as_str()]);
+    let description = text!(locale, "hotel-description", hotel = &profile.name, place = city, time = time);
     let too_many = search.is_valid() && search.rooms > 1 && !is_combined && profile.room_types.len() > 1;
     let guests = domain::combination::GUESTS_MAX;
     let most = domain::combination::ROOMS_MAX;
     let limits = too_many.then(|| text!(locale, "hotel-combination-limits", guests = guests, rooms = most));
     let view = HotelPage {
-        meta_description: text!(
-            locale,
-            "hotel-description",
-            hotel = &profile.name,
-            place = city,
-            time = time
-        ),
-        structured_data: structured_data::hotel(&site, &hotel),
+        meta_description: description,
+        structured_data: structured_data::hotel(&context.site, &hotel),
         search: &search,
         back_href: (!context.is_only_hotel(id))
             .then(|| format!("/search?city={}&{}", escape(&hotel.city_search), search.query())),
@@ -223,7 +216,7 @@ pub(super) async fn page(
         reviews,
         rooms: rooms(&context, &hotel, &offers, &uploads),
         combination: combination
-            .map(|quote| Rate::of(&context, &hotel, quote, sealed_offer::seal(&context, quote))),
+            .map(|quote| Rate::new(&context, &hotel, quote, sealed_offer::seal(&context, quote))),
         combined: combination
             .map_or_else(Vec::new, |quote| RoomLine::all(quote, &quote.stays(&[], 0), &hotel, now)),
         can_choose,
@@ -282,17 +275,17 @@ pub(super) async fn offers(
     let client = context.client();
     let call = context.anonymous();
     let attempts = &context.site.dependencies.attempts;
-    let found =
+    let reply =
         visitor::promo_codes::offers(client, &call, attempts, context.address, request.clone()).await?;
-    let (found, notice) = match found {
+    let (reply, notice) = match reply {
         Err(Failure::Refused(refusal @ Refusal::Invalid(why))) if why.field() == "promo_code" => (
             client.call(&call, GetOffers { promo_code: None, ..request }).await,
             Some(wording::for_guests(context.locale, &refusal)),
         ),
-        found => (found, None),
+        reply => (reply, None),
     };
-    match or_refusal(found)? {
-        Ok(found) => Ok((found.offers, notice)),
+    match or_refusal(reply)? {
+        Ok(reply) => Ok((reply.offers, notice)),
         Err(Refusal::NoSuchHotel) => Err(PageError::NotFound),
         Err(refusal) => Ok((Vec::new(), Some(wording::for_guests(context.locale, &refusal)))),
     }
@@ -316,7 +309,7 @@ fn location(locale: Locale, hotel: &HotelView) -> String {
 }
 
 impl<'a> Rate<'a> {
-    pub fn of(context: &PageContext, hotel: &'a HotelView, quote: &'a Quote, value: String) -> Self {
+    pub fn new(context: &PageContext, hotel: &'a HotelView, quote: &'a Quote, value: String) -> Self {
         let locale = context.locale;
         let now = context.hotel_now;
         let compulsory = quote.extras.iter().filter(|booked| booked.is_compulsory());
@@ -336,9 +329,9 @@ impl<'a> Rate<'a> {
             terms: terms::of_offer(quote, locale, now),
             free: quote.penalty_at(now) == 0,
             payment: schedule.summary(locale, now).filter(|_| is_bookable),
-            total: format::amount(locale, quote.total, quote.currency),
+            total: Money::new(quote.total, quote.currency),
             savings: savings(locale, quote),
-            per_night: format::amount(locale, per_night(quote.total, quote.stay.length()), quote.currency),
+            per_night: Money::new(per_night(quote.total, quote.stay.length()), quote.currency),
             at_hotel: taxes_at_hotel(locale, &quote.taxes_at_hotel, quote.currency),
         }
     }
@@ -364,11 +357,11 @@ fn rooms<'a>(
                 lang: hotel.language_of(&quote.room_name),
                 sleeps: offer.sleeps.into(),
                 left: offer.rooms_left,
-                details: known.map(|room| RoomDetails::of(hotel, room, uploads)),
+                details: known.map(|room| RoomDetails::new(hotel, room, uploads)),
                 rates: Vec::new(),
             });
         }
-        rooms[index].rates.push(Rate::of(context, hotel, quote, sealed_offer::seal(context, quote)));
+        rooms[index].rates.push(Rate::new(context, hotel, quote, sealed_offer::seal(context, quote)));
     }
     rooms
 }

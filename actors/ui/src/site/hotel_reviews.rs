@@ -1,7 +1,7 @@
 //! The published reviews on a hotel's page.
 
 use contracts::search::{ListReviews, Review, ReviewPosition};
-use domain::HotelId;
+use domain::{Date, HotelId};
 use serde::Serialize;
 
 use super::search::SearchForm;
@@ -28,7 +28,7 @@ struct Item {
     month: String,
     /// The paragraphs of the hotel's answer, and its date.
     answer: Vec<String>,
-    answered: Option<String>,
+    answered: Option<Date>,
 }
 
 /// The reviews from the position in the URL on. `None` if there are none, or they cannot be read.
@@ -63,6 +63,6 @@ fn item(locale: Locale, review: &Review) -> Item {
         author: content.author.clone(),
         month: language::month(locale, review.stayed_until.civil()),
         answer: paragraphs(answer.map_or("", |answer| &answer.text)),
-        answered: answer.map(|answer| format::day(locale, format::today_in(answer.at, "UTC"))),
+        answered: answer.map(|answer| format::today_in(answer.at, "UTC")),
     }
 }

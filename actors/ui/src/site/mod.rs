@@ -81,7 +81,7 @@ pub(crate) fn routes(
     let route = Route::new()
         .at("/", get(home::home))
         .at("/complete", get(destinations::complete))
-        .at("/search", get(results::results))
+        .at("/search", get(results::page))
         .at("/hotels/:hotel", get(hotel::show))
         .at("/hotels/:hotel/widget.js", get(widget::script))
         .at("/colours/:file", get(widget::colour))

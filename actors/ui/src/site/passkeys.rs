@@ -4,6 +4,7 @@ use contracts::users::{
     Account, AddPasskey, CurrentPassword, ListPasskeys, NewPasskey, Passkey, Refusal, RemovePasskey,
 };
 use data_encoding::BASE64URL_NOPAD;
+use domain::Date;
 use input::{Input, Int, Text};
 use poem::{Response, handler};
 use serde::Serialize;
@@ -13,7 +14,7 @@ use wording::Worded;
 
 use super::account::{accounts, back, me};
 use super::sign_in::{Sealed, after_new_factor, explain, next, restart};
-use crate::kit::format::{day, today_in};
+use crate::kit::format::today_in;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, text, user_agent};
 use crate::parts::sign_in::finish;
 
@@ -75,7 +76,7 @@ pub(super) struct PasskeysView {
 struct PasskeyView {
     id: String,
     name: String,
-    added: String,
+    added: Date,
 }
 
 impl PasskeysView {
@@ -90,7 +91,7 @@ impl PasskeysView {
                 "" => text!(context.locale, "passkey-unnamed"),
                 name => user_agent::localized(context.locale, name),
             },
-            added: day(context.locale, today_in(one.created_at, "UTC")),
+            added: today_in(one.created_at, "UTC"),
         };
         Ok(Self {
             challenge: challenge(context),

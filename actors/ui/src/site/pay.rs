@@ -90,8 +90,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     };
     let mut payment = schedule.form(&hotel.profile.name, locale, now);
     if change.is_some() || schedule.is_all_now() {
-        (payment.button, payment.agreement) =
-            (text!(locale, "pay-amount", amount = money(locale, due)), None);
+        (payment.button, payment.agreement) = (card::pay_label(locale, due), None);
     }
     let limit = reservation.terms.unpaid_limit.filter(|_| change.is_none()).map(|limit| match limit {
         UnpaidLimit::OfHotel => "pay-limit-of-hotel",

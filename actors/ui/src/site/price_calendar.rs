@@ -38,7 +38,7 @@ struct Month {
 
 #[derive(Debug, Clone, Serialize)]
 struct Day {
-    date: String,
+    date: Date,
     number: i8,
     price: Option<String>,
     /// Whether it is the lowest price of the calendar.
@@ -66,7 +66,7 @@ pub(super) async fn of_hotel(
     let shown = named.or(arrival).or(search.stay.map(|stay| stay.check_in())).unwrap_or(today);
     let first = month_start(shown.max(today));
     let second = next_month(first);
-    let end = next_month(next_month(first));
+    let end = next_month(second);
     let read = async |from: Date, nights: u32| {
         let guests = search.guests;
         let rooms = search.rooms;
@@ -83,7 +83,6 @@ pub(super) async fn of_hotel(
         Picker { locale: context.locale, search, prices: &prices, departures, today, shown: first..end };
     let turn =
         |first| arrival.map_or_else(|| month(first), |arrival| format!("arrival={arrival}&{}", month(first)));
-    let last: Option<Date> = search.last_day.parse().ok();
     let currency = prices.currency.to_string();
     let has_dates = fields.one::<Date, Date>("check_in").is_some();
     let has_free_nights = prices.nights.iter().any(|night| night.price.is_some());
@@ -96,7 +95,7 @@ pub(super) async fn of_hotel(
         weekdays: language::weekdays(context.locale),
         months: vec![picker.month(first), picker.month(second)],
         previous: (first > today).then(|| turn(previous_month(first))),
-        next: last.is_none_or(|last| end <= last).then(|| turn(second)),
+        next: (end <= search.last_day).then(|| turn(second)),
         again: arrival.map(|_| month(first)),
     })
 }
@@ -183,7 +182,7 @@ impl Picker<'_> {
             (_, None) => (None, text!(self.locale, "calendar-closed", date = day)),
         };
         Day {
-            date: date.to_string(),
+            date,
             number: date.civil().day(),
             price: price.map(|price| amount_rounded(self.locale, price)),
             lowest: night.price.is_some() && night.price == lowest,

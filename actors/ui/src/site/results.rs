@@ -31,8 +31,6 @@ struct ResultsPage<'a> {
     search: &'a SearchForm,
     filters: &'a Filters,
     links: &'a Links,
-    heading: &'a str,
-    summary: String,
     cards: Vec<Card>,
     count: Option<u32>,
     also: Vec<Link>,
@@ -52,7 +50,7 @@ struct ResultsPage<'a> {
 template!(ResultsPage<'_>, "site/results.html");
 
 #[handler]
-pub(super) async fn results(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let locale = context.locale;
     let mut search = SearchForm::of(&fields, context.now, locale);
     let mut filters = fields.read::<Filters>().0;
@@ -80,7 +78,7 @@ pub(super) async fn results(mut context: PageContext, fields: Fields) -> Result<
     let hash = protocol::codec::hash128(&[b"results", filtered.as_bytes()]).to_string();
     let cursor: Option<(String, Position)> = context.unseal(&fields, "cursor");
     let after = cursor.filter(|(of, _)| *of == hash).map(|(_, position)| position);
-    let mut found = None;
+    let mut results = None;
     let mut count = None;
     let mut is_unknown = false;
     if search.is_valid() {
@@ -103,7 +101,7 @@ pub(super) async fn results(mut context: PageContext, fields: Fields) -> Result<
         match hotels {
             Ok(mut hotels) => {
                 hotels.hotels.append(&mut hotels.nearby);
-                found = Some(hotels);
+                results = Some(hotels);
             }
             Err(Failure::Refused(search::Refusal::StayInThePast { today })) => {
                 let today = format::day(locale, today);
@@ -118,8 +116,8 @@ pub(super) async fn results(mut context: PageContext, fields: Fields) -> Result<
             Err(failure) => return Err(failure.into()),
         }
     }
-    let chosen = match &found {
-        Some(found) => Some(found.city.clone()),
+    let chosen = match &results {
+        Some(results) => Some(results.city.clone()),
         None => destinations::of_id(&context, &place).await,
     };
     if let Some(chosen) = &chosen {
@@ -128,7 +126,7 @@ pub(super) async fn results(mut context: PageContext, fields: Fields) -> Result<
     }
     // If `search` is unavailable, the page is shown without other destinations.
     let listed = match place {
-        CityName::Name(_) if found.is_some() || is_unknown => {
+        CityName::Name(_) if results.is_some() || is_unknown => {
             destinations::suggest(&context, &city_text).await.unwrap_or_default()
         }
         _ => Vec::new(),
@@ -141,21 +139,21 @@ pub(super) async fn results(mut context: PageContext, fields: Fields) -> Result<
     } else if is_unknown {
         search.errors.insert("city", text!(locale, "results-unknown", place = &city_text));
     }
-    let matched = match &found {
-        Some(found) if found.city.hotels == 0 && !found.hotels.is_empty() => {
+    let matched = match &results {
+        Some(results) if results.city.hotels == 0 && !results.hotels.is_empty() => {
             Some(text!(locale, "place-nearest"))
         }
-        Some(found) if found.is_incomplete => Some(text!(locale, "place-too-large")),
-        Some(found) => destinations::matched(locale, &listed, &found.city),
+        Some(results) if results.is_incomplete => Some(text!(locale, "place-too-large")),
+        Some(results) => destinations::matched(locale, &listed, &results.city),
         None => None,
     };
     let also = destinations::runners_up(locale, &listed, chosen.as_ref(), &search);
     let is_first = after.is_none();
     let seal = &context.site.dependencies.sessions;
-    let next = found.as_ref().and_then(|found| found.next);
+    let next = results.as_ref().and_then(|results| results.next);
     let next = next.map(|position| format!("{filtered}&cursor={}", seal.seal(&(hash, position), None)));
     let links = Links { base, filtered, radius, is_first, next, price_error, matched, is_uncertain };
-    show(&mut context, &search, &filters, (found, count), also, links)
+    show(&mut context, &search, &filters, (results, count), also, links)
 }
 
 #[derive(Serialize)]
@@ -179,42 +177,26 @@ fn show(
     context: &mut PageContext,
     search: &SearchForm,
     filters: &Filters,
-    (found, count): (Option<FoundHotels>, Option<u32>),
+    (results, count): (Option<FoundHotels>, Option<u32>),
     also: Vec<Link>,
     links: Links,
 ) -> Result<Response, PageError> {
     let locale = context.locale;
-    let now = context.now;
-    let shown = found.as_ref().and_then(|found| found.hotels.first()).map(|hotel| hotel.currency);
+    let city = results.as_ref().map(|results| &results.city);
+    let hotels = results.as_ref().map_or(&[][..], |results| &results.hotels);
     // Without results, the prices stay in the currency in which they were entered.
-    let currency = filters.currency.filter(|_| filters.has_prices()).or(shown);
-    let cards: Vec<_> = found
-        .iter()
-        .flat_map(|found| found.hotels.iter().map(|hotel| card(context, search, &found.city, hotel)))
-        .collect();
-    let heading = found
-        .as_ref()
-        .map(|found| destinations::heading(locale, &found.city, !found.hotels.is_empty()))
-        .unwrap_or_else(|| text!(locale, "find-hotel"));
-    let summary = match search.stay {
-        Some(stay) => text!(
-            locale,
-            "results-summary",
-            from = format::near_day(locale, stay.check_in(), now),
-            to = format::near_day(locale, stay.check_out(), now),
-            guests = search.guests,
-            rooms = search.rooms
-        ),
-        None => String::new(),
+    let currency =
+        filters.currency.filter(|_| filters.has_prices()).or(hotels.first().map(|hotel| hotel.currency));
+    let heading = match city {
+        Some(city) => destinations::heading(locale, city, !hotels.is_empty()),
+        None => text!(locale, "find-hotel"),
     };
-    let city = found.as_ref().map(|found| &found.city);
+    let cards = hotels.iter().filter_map(|hotel| Some(card(context, search, city?, hotel))).collect();
     let sort = |sort| Link { name: sort_name(sort), href: format!("{}{}", links.base, filters.query(sort)) };
     let view = ResultsPage {
         search,
         filters,
         links: &links,
-        heading: &heading,
-        summary,
         cards,
         count,
         also,
@@ -229,10 +211,10 @@ fn show(
             || picture::of_city(1, 47.0, 8_000),
             |city| picture::of_city(city.id, city.latitude, city.population),
         ),
-        as_of: found
+        as_of: results
             .as_ref()
-            .filter(|found| !found.hotels.is_empty())
-            .map(|found| format::instant(locale, found.as_of, &found.city.time_zone)),
+            .filter(|_| !hotels.is_empty())
+            .map(|results| format::instant(locale, results.as_of, &results.city.time_zone)),
     };
     context.show(&heading, &view)
 }
@@ -243,6 +225,6 @@ async fn usual_currency(context: &PageContext, search: &SearchForm, place: &City
     let any = search.any_hotel(place.clone(), Sort::Price);
     let languages = context.languages.clone();
     let cheapest = FindHotels { guests: 1, rooms: 1, children: Vec::new(), languages, ..any };
-    let found = context.client().call(&context.anonymous(), cheapest).await.ok()?;
-    found.hotels.first().or(found.nearby.first()).map(|hotel| hotel.currency)
+    let results = context.client().call(&context.anonymous(), cheapest).await.ok()?;
+    results.hotels.first().or(results.nearby.first()).map(|hotel| hotel.currency)
 }

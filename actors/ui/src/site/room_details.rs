@@ -21,7 +21,7 @@ pub(super) struct RoomDetails<'a> {
 
 impl<'a> RoomDetails<'a> {
     /// `uploads` has the descriptions of photos.
-    pub fn of(hotel: &'a HotelView, room: &'a RoomType, uploads: &[contracts::search::Photo]) -> Self {
+    pub fn new(hotel: &'a HotelView, room: &'a RoomType, uploads: &[contracts::search::Photo]) -> Self {
         let locale = hotel.locale;
         let details = &room.details;
         let beds = Bed::ALL

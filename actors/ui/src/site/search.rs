@@ -70,10 +70,9 @@ pub(super) struct SearchForm {
     pub rooms: u16,
     /// As typed, or from the link of a campaign. Only a hotel's own page applies it.
     pub promo_code: String,
-    pub first_day: String,
-    pub last_day: String,
+    pub first_day: Date,
+    pub last_day: Date,
     pub errors: BTreeMap<&'static str, String>,
-    #[serde(skip)]
     pub stay: Option<StayDates>,
 }
 
@@ -124,8 +123,8 @@ impl SearchForm {
             guests,
             rooms: rooms.clamp(1, ROOMS_MAX),
             promo_code: search.promo_code,
-            first_day: today.to_string(),
-            last_day: today.plus_days(HORIZON_DAYS).to_string(),
+            first_day: today,
+            last_day: today.plus_days(HORIZON_DAYS),
             errors: [("city", String::new()), ("dates", dates_error), ("guests", party_error)].into(),
             stay: stay.ok(),
         }
@@ -144,17 +143,16 @@ impl SearchForm {
         let kept = booked.with_party(search.guests.map(u32::from), search.rooms.map(u32::from), named);
         (search.guests, search.rooms) = (Some(kept.guests as u16), Some(kept.rooms as u16));
         (search.age, search.children) = (Vec::new(), kept.children.unwrap_or_default());
-        search.check_in = search.check_in.or(Some(quote.stay.check_in()));
-        search.check_out = search.check_out.or(Some(quote.stay.check_out()));
+        let check_in = *search.check_in.get_or_insert(quote.stay.check_in());
+        let check_out = *search.check_out.get_or_insert(quote.stay.check_out());
         let mut form = Self::checked(search, &faults, now, locale);
         // Of a guest who is in the hotel, the check-in date is in the past.
-        if form.check_in == quote.stay.check_in().to_string()
-            && let Ok(check_out) = form.check_out.parse::<Date>()
-            && let Ok(stay) = StayDates::new(quote.stay.check_in(), check_out)
+        if check_in == quote.stay.check_in()
+            && let Ok(stay) = StayDates::new(check_in, check_out)
         {
             form.stay = Some(stay);
             form.errors.insert("dates", String::new());
-            form.first_day = form.first_day.min(form.check_in.clone());
+            form.first_day = form.first_day.min(check_in);
         }
         form
     }

@@ -4,6 +4,7 @@ use contracts::users::{
     Account, CurrentPassword, DisableSecondFactor, EnableSecondFactor, GetSecondFactor, Refusal,
 };
 use data_encoding::BASE64;
+use domain::Date;
 use group::Failure;
 use input::Input;
 use poem::{Response, handler};
@@ -13,7 +14,7 @@ use visitor::sign_in::PasswordStep;
 
 use super::account::{accounts, back, me};
 use super::sign_in::{Code, Sealed, after_new_factor, explain};
-use crate::kit::format::{day, today_in};
+use crate::kit::format::today_in;
 use crate::kit::qr::svg;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
 
@@ -30,7 +31,7 @@ struct Confirmation {
 
 #[derive(Serialize)]
 pub(super) struct Status {
-    pub since: String,
+    since: Date,
     recovery_codes: u8,
 }
 
@@ -60,7 +61,7 @@ template!(TurnOffPage, "site/two-step-off.html");
 pub(super) async fn status(context: &PageContext, account: &Account) -> Result<Option<Status>, PageError> {
     let factor = context.client().call(&context.as_ui().await?, GetSecondFactor { user: account.id }).await?;
     Ok(factor.map(|factor| Status {
-        since: day(context.locale, today_in(factor.enabled_at, "UTC")),
+        since: today_in(factor.enabled_at, "UTC"),
         recovery_codes: factor.recovery_codes,
     }))
 }

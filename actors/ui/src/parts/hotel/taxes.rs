@@ -2,7 +2,7 @@
 
 use contracts::reservations::{BookingNumber, GetTaxProgress, ManagedHotel, RetaxedReservation};
 use domain::country::Country;
-use domain::{ExtraTax, Hotel, TaxKind, TaxRule};
+use domain::{Date, ExtraTax, Hotel, Money, TaxKind, TaxRule};
 use group::Call;
 use protocol::codec;
 use serde::Serialize;
@@ -10,7 +10,7 @@ use use_cases::hotels::{self, Edit, Rejected};
 
 use super::{Editor, Outcome};
 use crate::kit::form::Choice;
-use crate::kit::{Fields, Form, Locale, PageContext, PageError, format, text};
+use crate::kit::{Fields, Form, Locale, PageContext, PageError, text};
 
 /// The bookings that a form would give other taxes.
 #[derive(Serialize)]
@@ -18,10 +18,10 @@ pub(crate) struct TaxChange {
     /// Stands for these taxes. The form sends it back, so that taxes that are edited again are shown again.
     digest: String,
     count: u32,
-    difference: String,
-    tax_difference: String,
+    difference: Money,
+    tax_difference: Money,
     /// The address, the number, the check-in and the difference of the first ones.
-    bookings: Vec<[String; 4]>,
+    bookings: Vec<(String, String, Date, Money)>,
 }
 
 /// The bookings that staff has to see before `edit` is saved; `None` if there are none, or if staff has seen them.
@@ -39,20 +39,16 @@ pub(super) async fn to_review(
     if preview.count == 0 || fields.sealed("reviewed") == digest {
         return Ok(None);
     }
-    let locale = context.locale;
+    let money = |amount| Money::new(amount, hotel.currency);
     let booking = |one: &RetaxedReservation| {
-        [
-            format!("/desk/{}/bookings/{}", hotel.id, one.reservation),
-            BookingNumber::from(one.reservation).to_string(),
-            format::day(locale, one.check_in),
-            format::amount(locale, one.difference, hotel.currency),
-        ]
+        let href = format!("/desk/{}/bookings/{}", hotel.id, one.reservation);
+        (href, BookingNumber::from(one.reservation).to_string(), one.check_in, money(one.difference))
     };
     Ok(Some(TaxChange {
         digest,
         count: preview.count,
-        difference: format::amount(locale, preview.difference, hotel.currency),
-        tax_difference: format::amount(locale, preview.tax_difference, hotel.currency),
+        difference: money(preview.difference),
+        tax_difference: money(preview.tax_difference),
         bookings: preview.shown.iter().map(booking).collect(),
     }))
 }

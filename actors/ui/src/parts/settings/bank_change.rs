@@ -1,11 +1,12 @@
 //! The confirmation before another bank replaces the present one.
 
 use contracts::payments::BankMode;
-use contracts::reservations::{GetRehearsal, TEST_BOOKINGS_SHOWN};
+use contracts::reservations::{GetRehearsal, TEST_BOOKINGS_SHOWN, TestBooking};
+use domain::StayDates;
 use group::Call;
 use serde::Serialize;
 
-use crate::kit::{PageContext, PageError, format};
+use crate::kit::{PageContext, PageError};
 
 /// The test bookings and the demo hotels that a change of the bank ends.
 #[derive(Serialize)]
@@ -15,15 +16,14 @@ pub(crate) struct BankChange {
     open: u64,
     ended: u64,
     demo_hotels: u64,
-    shown: Vec<TestBooking>,
+    shown: Vec<BookingRow>,
 }
 
 #[derive(Serialize)]
-struct TestBooking {
+struct BookingRow {
     guest: String,
     href: String,
-    from: String,
-    to: String,
+    stay: StayDates,
 }
 
 impl BankChange {
@@ -40,22 +40,14 @@ impl BankChange {
         let is_live = mode == BankMode::Live;
         let is_test = mode.is_test();
         let demo_hotels = if is_test { 0 } else { demo_hotels };
-        let shown = shards.iter().flat_map(|shard| &shard.shown).take(TEST_BOOKINGS_SHOWN);
-        let shown = shown.map(|booking| TestBooking {
+        let row = |booking: &TestBooking| BookingRow {
             guest: booking.guest_name.clone(),
             href: format!("/desk/{}/bookings/{}", booking.hotel, booking.id),
-            from: format::day(context.locale, booking.stay.check_in()),
-            to: format::day(context.locale, booking.stay.check_out()),
-        });
+            stay: booking.stay,
+        };
+        let shown = shards.iter().flat_map(|shard| &shard.shown).take(TEST_BOOKINGS_SHOWN).map(row).collect();
         let is_harmless =
             context.site.dependencies.bank.mode.is_test() && !is_live && open + demo_hotels == 0;
-        Ok((!is_harmless).then(|| Self {
-            is_live,
-            is_test,
-            open,
-            ended,
-            demo_hotels,
-            shown: shown.collect(),
-        }))
+        Ok((!is_harmless).then_some(Self { is_live, is_test, open, ended, demo_hotels, shown }))
     }
 }

@@ -1,6 +1,7 @@
 //! A hotel in the list of results.
 
 use contracts::search::{City, FoundHotel};
+use domain::Money;
 use serde::Serialize;
 
 use crate::kit::{PageContext, format};
@@ -18,9 +19,9 @@ pub(super) struct Card {
     rating: Option<Rating>,
     distance: String,
     facts: Vec<Fact>,
-    total: String,
+    total: Money,
     nights: u32,
-    per_night: String,
+    per_night: Money,
     at_hotel: Vec<String>,
     free_until: Option<String>,
     picture: Picture,
@@ -42,7 +43,7 @@ pub(super) fn card(context: &PageContext, search: &SearchForm, city: &City, hote
     let now = context.now;
     let nights = search.stay.map_or(1, |stay| stay.length());
     let total = hotel.offer.as_ref().map_or(hotel.from, |offer| offer.total);
-    let price = |amount: i64| format::amount(locale, amount, hotel.currency);
+    let price = |amount: i64| Money::new(amount, hotel.currency);
     let name =
         |original: &str| domain::translate(&hotel.translations, locale.language.code(), original).to_owned();
     let mut facts = Vec::new();
