@@ -15,7 +15,7 @@ use crate::File;
 pub type Values = BTreeMap<String, String>;
 
 /// A table of the settings file that has a page.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, strum::IntoStaticStr)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::EnumString)]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Table {
     Payments,
@@ -23,10 +23,6 @@ pub enum Table {
     Backups,
     Alerts,
     Site,
-}
-
-impl Table {
-    pub const ALL: [Self; 5] = [Self::Payments, Self::Mail, Self::Backups, Self::Alerts, Self::Site];
 }
 
 /// The current settings of a table.

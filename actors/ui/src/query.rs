@@ -13,11 +13,11 @@ fn list(view: &View<'_>, request: &ListOpenedBookings) -> Result<Vec<BookingLink
         return Err(Refusal::NoGuest);
     }
     let opened = view.scan(&OPENED, &request.guest);
-    let mut found: Vec<_> = opened
+    let mut links: Vec<_> = opened
         .map(|((_, reservation), opened)| (opened.at, BookingLink { reservation, number: opened.link }))
         .collect();
-    found.sort_by(|one, other| other.cmp(one));
-    Ok(found.into_iter().map(|(_, link)| link).collect())
+    links.sort_by(|one, other| other.cmp(one));
+    Ok(links.into_iter().map(|(_, link)| link).collect())
 }
 
 #[group::handler]

@@ -1,5 +1,7 @@
 //! Style sheet, script, fonts and icon. They are embedded in the binary, and their URLs change with their content.
 
+use std::collections::BTreeMap;
+
 use edge::assets::Assets;
 use rust_embed::RustEmbed;
 use serde::Serialize;
@@ -36,10 +38,7 @@ pub(crate) fn assets() -> (Assets, AssetUrls) {
     let mut assets = Assets::new("/assets");
     let mut sheets = Vec::new();
     // The operator console and the front desk have a style sheet and a script of their own.
-    let mut operate_css = Vec::new();
-    let mut operate_js = Vec::new();
-    let mut desk_css = Vec::new();
-    let mut desk_js = Vec::new();
+    let mut bundles = BTreeMap::<String, Vec<u8>>::new();
     // Embedded files are sorted by name, but files read from disk in development are not.
     let mut names: Vec<_> = Files::iter().collect();
     names.sort();
@@ -47,10 +46,13 @@ pub(crate) fn assets() -> (Assets, AssetUrls) {
         let Some(file) = Files::get(name) else { continue };
         match name.split_once('/') {
             Some(("css", _)) => sheets.push(String::from_utf8_lossy(&file.data).into_owned()),
-            Some(("operate", base)) if base.ends_with(".css") => operate_css.extend_from_slice(&file.data),
-            Some(("operate", _)) => operate_js.extend_from_slice(&file.data),
-            Some(("desk", base)) if base.ends_with(".css") => desk_css.extend_from_slice(&file.data),
-            Some(("desk", _)) => desk_js.extend_from_slice(&file.data),
+            Some((application @ ("operate" | "desk"), base)) => {
+                let extension = if base.ends_with(".css") { "css" } else { "js" };
+                bundles
+                    .entry(format!("{application}.{extension}"))
+                    .or_default()
+                    .extend_from_slice(&file.data);
+            }
             Some(("js", "htmx.min.js")) => {
                 // The variables of a module are not global.
                 assets = assets.file("htmx.min.js", [&file.data[..], &b";window.htmx=htmx;"[..]].concat());
@@ -64,12 +66,8 @@ pub(crate) fn assets() -> (Assets, AssetUrls) {
     for name in names.iter().filter_map(|name| name.strip_prefix("fonts/")) {
         css = css.replace(&format!("\"/assets/{name}\""), &format!("\"{}\"", assets.url(name)));
     }
-    assets = assets
-        .file("auberge.css", css.into_bytes())
-        .file("operate.css", operate_css)
-        .file("operate.js", operate_js)
-        .file("desk.css", desk_css)
-        .file("desk.js", desk_js);
+    bundles.insert("auberge.css".to_owned(), css.into_bytes());
+    assets = bundles.into_iter().fold(assets, |assets, (name, bytes)| assets.file(&name, bytes));
     // A browser loads all files of a page's head at once, and they share the line. At 50 kB/s, scripts of 24 kB would delay a
     // style sheet of 13 kB, and so the first paint, by half a second. A page therefore names a module of one line, which imports
     // the script. That takes one more round trip, in which the style sheet and the first picture arrive. The scripts still run in

@@ -20,7 +20,7 @@ pub(crate) struct Choice {
 
 impl Choice {
     /// The choice of a request, by its URL, its cookies and its `Accept-Language`.
-    pub fn of(uri: &Uri, cookies: Option<&str>, accepted: Option<&str>) -> Self {
+    pub fn from_request(uri: &Uri, cookies: Option<&str>, accepted: Option<&str>) -> Self {
         let by_link = parameters(uri).find_map(|pair| Language::of_tag(pair.strip_prefix("lang=")?));
         let locale = language_choice::locale(by_link, cookies, accepted);
         Self { locale, is_new: by_link.is_some() }
@@ -63,10 +63,10 @@ mod tests {
             ("/?lang=xx", Some("auberge-language=?"), Some("de"), "de", false),
         ];
         for (uri, cookies, accepted, code, is_new) in table {
-            let found = Choice::of(&uri.parse().unwrap(), cookies, accepted);
+            let found = Choice::from_request(&uri.parse().unwrap(), cookies, accepted);
             assert_eq!((found.locale.language.code(), found.is_new), (code, is_new), "{uri}");
         }
-        assert!(Choice::of(&"/?lang=en".parse().unwrap(), None, Some("en-US")).locale.american);
+        assert!(Choice::from_request(&"/?lang=en".parse().unwrap(), None, Some("en-US")).locale.american);
     }
 
     #[test]

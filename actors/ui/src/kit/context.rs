@@ -74,13 +74,11 @@ pub(crate) struct PageContext {
 
 /// For `edge::Server::session_user`: the id of the user who is signed in according to the request's cookie.
 pub fn session_user(site: &Site, request: &Request) -> Option<String> {
-    let session = Session::of_header(
-        &site.dependencies.sessions,
-        &cookies(request),
-        Timestamp::wall_clock(),
-        site.secure(),
-    )?;
-    Some(session.user?.user)
+    Some(open_session(site, &cookies(request), Timestamp::wall_clock())?.user?.user)
+}
+
+fn open_session(site: &Site, cookies: &str, now: Timestamp) -> Option<Session> {
+    Session::of_header(&site.dependencies.sessions, cookies, now, site.secure())
 }
 
 /// HTTP/2 sends each cookie in a header of its own (RFC 9113, 8.2.3).
@@ -91,13 +89,13 @@ fn cookies(request: &Request) -> String {
 
 impl PageContext {
     /// The context of a request.
-    pub fn of(site: &Arc<Site>, request: &Request) -> Self {
+    pub fn new(site: &Arc<Site>, request: &Request) -> Self {
         let now = Timestamp::wall_clock();
         let text =
             |name: header::HeaderName| request.headers().get(name).and_then(|value| value.to_str().ok());
         let cookies = cookies(request);
-        let session = Session::of_header(&site.dependencies.sessions, &cookies, now, site.secure());
-        let choice = Choice::of(request.uri(), Some(&cookies), text(header::ACCEPT_LANGUAGE));
+        let session = open_session(site, &cookies, now);
+        let choice = Choice::from_request(request.uri(), Some(&cookies), text(header::ACCEPT_LANGUAGE));
         let mut languages = text(header::ACCEPT_LANGUAGE).map(edge::accepted_languages).unwrap_or_default();
         let own = choice.locale.language.base_code();
         languages.retain(|language| language != own);
@@ -316,15 +314,12 @@ impl PageContext {
     /// forms have the bank's script.
     fn content_security_policy(&self) -> String {
         let bank = &self.site.dependencies.bank;
-        let mut scripts = String::new();
-        let mut connections = String::new();
-        if !bank.tokenise_url.is_empty() {
-            connections = format!(" {}", origin(&bank.tokenise_url));
-        }
-        if !bank.script_url.is_empty() {
-            scripts = format!(" {}", origin(&bank.script_url));
-            connections = format!(" {}", origin(&bank.api_url));
-        }
+        let source = |url: &str| format!(" {}", origin(url));
+        let (scripts, connections) = match (&*bank.script_url, &*bank.tokenise_url) {
+            ("", "") => (String::new(), String::new()),
+            ("", tokenise) => (String::new(), source(tokenise)),
+            (script, _) => (source(script), source(&bank.api_url)),
+        };
         // Stripe.js shows its card field and 3-D Secure in frames of these hosts.
         let frames = match scripts.as_str() {
             // The inbox shows a mail in a frame.
@@ -398,7 +393,7 @@ pub(crate) fn local_path(path: &str) -> Option<&str> {
 impl<'a> FromRequest<'a> for PageContext {
     async fn from_request(request: &'a Request, _body: &mut RequestBody) -> poem::Result<Self> {
         let site = request.data::<Arc<Site>>().ok_or_else(|| PageError::Internal("no site".into()))?;
-        let context = Self::of(site, request);
+        let context = Self::new(site, request);
         context.renew_brand().await;
         Ok(context)
     }

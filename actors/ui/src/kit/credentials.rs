@@ -38,7 +38,7 @@ impl PageContext {
     pub fn personal_data(&self) -> personal_data::PersonalData {
         let dependencies = &self.site.dependencies;
         let client = dependencies.client.clone();
-        let credentials = std::sync::Arc::clone(&dependencies.credentials);
+        let credentials = Arc::clone(&dependencies.credentials);
         personal_data::PersonalData::new(client, credentials, "ui", dependencies.retention)
     }
 

@@ -16,7 +16,7 @@ use visitor::attempts::AttemptLimits;
 use visitor::limits::VisitorLimits;
 use visitor::sign_in::SignIns;
 
-use crate::kit::assets::{AssetUrls, assets, templates};
+use crate::kit::assets::{assets, templates};
 use crate::kit::format;
 use crate::kit::operator_texts::OperatorTexts;
 use crate::kit::text::messages;
@@ -163,7 +163,7 @@ impl Site {
     /// When a template does not compile. The tests of this crate exclude this.
     pub fn new(mut dependencies: Dependencies) -> Result<Self, RenderError> {
         dependencies.public_url.truncate(dependencies.public_url.trim_end_matches('/').len());
-        let (assets, urls): (_, AssetUrls) = assets();
+        let (assets, urls) = assets();
         let compiled = Renderer::embedded(templates())?.with_global("assets", &urls);
         let renderer =
             |locale| format::with_filters(compiled.clone(), locale).with_messages(messages(), locale);

@@ -40,10 +40,11 @@ pub(crate) fn describe(header: &str) -> String {
     }
 }
 
-/// The description of a browser in the visitor's language: `Firefox unter Linux`.
-pub(crate) fn localized(locale: Locale, description: &str) -> String {
+/// The description of a browser in the visitor's language: `Firefox unter Linux`. Without one, the message `unknown`.
+pub(crate) fn localized(locale: Locale, description: &str, unknown: &str) -> String {
     match description.split_once(" on ") {
         Some((browser, system)) => text!(locale, "sessions-browser-on", browser = browser, system = system),
+        None if description.is_empty() => text!(locale, unknown),
         None => description.to_owned(),
     }
 }

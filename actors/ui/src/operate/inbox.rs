@@ -9,7 +9,7 @@ use serde::Serialize;
 
 use crate::installation::InboxMail;
 use crate::kit::{Fields, PageContext, PageError, escape, template, text};
-use crate::parts::operator::unavailable;
+use crate::parts::operator::{Operator, unavailable};
 
 /// A mail has inline styles, and runs in no origin. Its links open in tabs of their own.
 const MAIL_POLICY: &str = "sandbox allow-popups allow-popups-to-escape-sandbox; default-src 'none'; style-src 'unsafe-inline'; img-src * data:; \
@@ -40,7 +40,7 @@ struct Mail<'a> {
 }
 
 async fn read(context: &mut PageContext, name: Option<String>) -> Result<Option<Vec<InboxMail>>, PageError> {
-    let operator = super::operator(context).await?;
+    let operator = Operator::signed_in(context).await?;
     if !operator.installation.has_inbox() {
         return Ok(None);
     }

@@ -9,9 +9,6 @@ mod settings;
 use edge::{get, get_and_post, post};
 use poem::Route;
 
-use crate::kit::{PageContext, PageError};
-use crate::parts::operator::Operator;
-
 /// Adds the pages to the routes of the site.
 pub(crate) fn add_to(routes: Route) -> Route {
     routes
@@ -24,10 +21,4 @@ pub(crate) fn add_to(routes: Route) -> Route {
         .at("/operate/take-over", post(recovery::take_over))
         .at("/operate/inbox", get(inbox::list))
         .at("/operate/inbox/:mail", get(inbox::show))
-}
-
-/// Also limits the page to the languages of the desk.
-async fn operator(context: &mut PageContext) -> Result<Operator, PageError> {
-    context.locale = context.locale.among(&language::Language::STAFF);
-    Operator::of(context).await
 }

@@ -14,7 +14,7 @@ const PROBLEM_READS: (u32, Duration) = (50, Duration::from_millis(100));
 #[handler]
 pub(super) async fn download(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
-    let operator = Operator::of(&mut context).await?;
+    let operator = Operator::signed_in(&mut context).await?;
     operator.require_recent_sign_in()?;
     let file = operator.installation.recovery_file(&operator.principal).await.map_err(unavailable)?;
     Ok(context.with_session(named("application/json", "attachment", "auberge-recovery.json", file)))
@@ -23,7 +23,7 @@ pub(super) async fn download(mut context: PageContext, fields: Fields) -> Result
 #[handler]
 pub(super) async fn take_over(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
-    let operator = super::operator(&mut context).await?;
+    let operator = Operator::signed_in(&mut context).await?;
     operator.require_recent_sign_in()?;
     // A second click must not begin another series of numbers.
     if operator.installation.is_paused() {

@@ -5,6 +5,7 @@ use serde::Serialize;
 
 use crate::installation::Table;
 use crate::kit::{Fields, PageContext, PageError, template, text};
+use crate::parts::operator::Operator;
 use crate::parts::settings::{Outcome, Settings, SettingsRequest};
 
 #[derive(Serialize)]
@@ -17,17 +18,15 @@ template!(SettingsPage<'_>, "operate/settings.html");
 
 #[handler]
 pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let name: String = context.param("table")?;
-    let table = Table::ALL.into_iter().find(|table| table.into_str() == name).ok_or(PageError::NotFound)?;
-    let operator = &super::operator(&mut context).await?;
+    let table: Table = context.param("table")?;
+    let name = table.into_str();
+    let operator = &Operator::signed_in(&mut context).await?;
     let defaults = &[("transport", "files"), ("bank", context.site.dependencies.bank.mode.into_str())];
     match (SettingsRequest { context: &context, operator, table, defaults }).answer(fields).await? {
         Outcome::Shown(settings) => {
             let has_mail_server = context.site.has_mail_server();
-            context.show_form(
-                &settings.title,
-                &SettingsPage { here: &name, settings: &settings, has_mail_server },
-            )
+            let view = SettingsPage { here: name, settings: &settings, has_mail_server };
+            context.show_form(&settings.title, &view)
         }
         Outcome::Saved(mut message) => {
             if table == Table::Backups {

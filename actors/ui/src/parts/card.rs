@@ -14,7 +14,7 @@ use use_cases::payments::{StartFailure, pay_by_card};
 use use_cases::stripe_account;
 
 use crate::kit::dependencies::Bank;
-use crate::kit::form::{Choice, redirect_with_failure};
+use crate::kit::form::{Choice, retry_at};
 use crate::kit::{Locale, PageContext, PageError, format, text};
 
 /// The bank's documented test cards, for browsers without JavaScript: token, name, and a message that describes the outcome.
@@ -93,16 +93,12 @@ pub(crate) enum Attempt {
 
 /// Redirects to the payment page at `address`, which asks for another card.
 pub(crate) fn refused(context: &mut PageContext, address: &str) -> poem::Response {
-    let title = text!(context.locale, "pay-bad-card");
-    let text = text!(context.locale, "failed-another-card");
-    redirect_with_failure(context, address, &title, &text)
+    retry_at(context, address, "pay-bad-card", "failed-another-card")
 }
 
 /// Redirects to the payment page at `address`, which shows the new amount.
 pub(crate) fn amount_changed(context: &mut PageContext, address: &str) -> poem::Response {
-    let title = text!(context.locale, "failed-amount");
-    let text = text!(context.locale, "failed-amount-text");
-    redirect_with_failure(context, address, &title, &text)
+    retry_at(context, address, "failed-amount", "failed-amount-text")
 }
 
 /// The beginning of [`Due::expected`] for a change.
@@ -117,7 +113,7 @@ pub(crate) struct Due {
 }
 
 impl Due {
-    pub fn of(reservation: &Reservation, change: Option<&StayChange>) -> Self {
+    pub fn new(reservation: &Reservation, change: Option<&StayChange>) -> Self {
         let amount = match (change, reservation.awaited()) {
             (Some(change), _) => change.payable,
             (None, Some(Awaited::Payment | Awaited::Card)) => reservation.due_now(),
@@ -137,7 +133,7 @@ impl Due {
             stay.check_in(),
             stay.check_out(),
             reservation.booked_total(),
-            Self::of(reservation, change).amount.amount
+            Self::new(reservation, change).amount.amount
         )
     }
 }
@@ -197,10 +193,10 @@ pub(crate) async fn start(
 /// Waits for the result of a payment, and until its reservation has that, for at most [`WAIT`]. `None` if it cannot be read by then.
 pub(crate) async fn outcome(context: &PageContext, call: &Call, payment: PaymentId) -> Option<Payment> {
     let call = &waiting(call);
-    let found =
+    let payment =
         context.client().call(call, AwaitPayment { payment, until: Milestone::Outcome }).await.ok()??;
-    await_applied(context, call, &found).await;
-    Some(found)
+    await_applied(context, call, &payment).await;
+    Some(payment)
 }
 
 /// Waits until the reservation has the result of a payment that has ended. Otherwise the next page would still show it as open.
@@ -238,7 +234,7 @@ pub(crate) async fn latest(
     reservation: ReservationId,
 ) -> Result<Option<Payment>, PageError> {
     match context.client().call(call, ListReservationPayments { reservation }).await {
-        Ok(found) => Ok(found.into_iter().next()),
+        Ok(payments) => Ok(payments.into_iter().next()),
         Err(Failure::Refused(_) | Failure::Forbidden(_)) => Ok(None),
         Err(failure) => Err(failure.into()),
     }

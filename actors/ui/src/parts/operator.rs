@@ -17,7 +17,9 @@ pub(crate) struct Operator {
 }
 
 impl Operator {
-    pub async fn of(context: &mut PageContext) -> Result<Self, PageError> {
+    /// Also limits the page to the languages of the desk.
+    pub async fn signed_in(context: &mut PageContext) -> Result<Self, PageError> {
+        context.locale = context.locale.among(&language::Language::STAFF);
         let installation = context.site.installation.clone().ok_or(PageError::NotFound)?;
         let call = context.as_user().await?;
         let call = call.ok_or_else(|| PageError::SignInRequired(context.way_back().to_owned()))?;

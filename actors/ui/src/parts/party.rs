@@ -2,28 +2,30 @@
 
 use contracts::reservations::Reservation;
 use domain::party::RoomParty;
-use domain::{Currency, Date, TaxAmount, TaxDue, TouristTax};
+use domain::{Currency, TaxAmount};
 
 use crate::kit::{Locale, format, text};
 use crate::parts::view::StaySummary;
 
 /// `Children’s ages: 4, 9`; `None` without children.
 pub(crate) fn ages(locale: Locale, children: &[u8]) -> Option<String> {
-    let ages: Vec<_> = children.iter().map(u8::to_string).collect();
-    let ages = locale.language.join(ages.iter().map(String::as_str));
+    let ages = listed(locale, children);
     (!children.is_empty()).then(|| text!(locale, "children-ages", children = children.len(), ages = ages))
 }
 
 /// `2 adults, 1 child (age 4)`.
 pub(crate) fn of_room(locale: Locale, party: &RoomParty) -> String {
-    let ages: Vec<_> = party.children.iter().map(u8::to_string).collect();
-    let children = ages.len();
-    let ages = locale.language.join(ages.iter().map(String::as_str));
+    let (children, ages) = (party.children.len(), listed(locale, &party.children));
     let parts = [
         (party.adults > 0).then(|| text!(locale, "room-adults", adults = party.adults)),
         (children > 0).then(|| text!(locale, "room-children", children = children, ages = ages)),
     ];
     locale.language.join(parts.iter().flatten().map(String::as_str))
+}
+
+fn listed(locale: Locale, ages: &[u8]) -> String {
+    let ages: Vec<_> = ages.iter().map(u8::to_string).collect();
+    locale.language.join(ages.iter().map(String::as_str))
 }
 
 /// `City tax, to pay at the hotel: €12.40`, for each tax.
@@ -39,29 +41,6 @@ pub(crate) fn taxes_at_hotel(locale: Locale, taxes: &[TaxAmount], currency: Curr
 pub(crate) fn parameter(children: &[u8]) -> String {
     let ages: Vec<_> = children.iter().map(u8::to_string).collect();
     if ages.is_empty() { String::new() } else { format!("&children={}", ages.join(",")) }
-}
-
-/// The tax in words, for the hotel's policies: its amount, when it is paid, and who is exempt.
-pub(crate) fn policy(locale: Locale, tax: &TouristTax, currency: Currency, today: Date) -> String {
-    let price = format::amount(locale, tax.amount, currency);
-    let key = match tax.due {
-        TaxDue::Online => "policy-person-tax-in-totals",
-        TaxDue::AtHotel => "policy-person-tax-at-hotel",
-    };
-    let mut parts = vec![text!(locale, key, tax = &tax.name, amount = price)];
-    if let Some(nights) = tax.nights_max {
-        parts.push(text!(locale, "policy-person-tax-nights", nights = nights));
-    }
-    if let Some(age) = tax.exempt_below_age {
-        parts.push(text!(locale, "policy-person-tax-age", age = age));
-    }
-    if let Some(first) = tax.valid_from.filter(|first| *first > today) {
-        parts.push(text!(locale, "policy-tax-from", date = format::day(locale, first)));
-    }
-    if let Some(last) = tax.valid_until {
-        parts.push(text!(locale, "policy-tax-until", date = format::day(locale, last)));
-    }
-    locale.language.join(parts.iter().map(String::as_str))
 }
 
 impl StaySummary {

@@ -42,7 +42,7 @@ pub(crate) const CARD: &str = "(max-width: 52rem) 100vw, 20rem";
 
 impl Photo {
     /// A photo of a profile: a path on this server, or a URL.
-    pub fn of(address: &str, sizes: &'static str, alt: &str) -> Self {
+    pub fn new(address: &str, sizes: &'static str, alt: &str) -> Self {
         let src = address.to_owned();
         let alt = alt.to_owned();
         let own = address.strip_prefix(PHOTOS).and_then(|rest| rest.split('/').next());
@@ -52,7 +52,7 @@ impl Photo {
         Self { src, srcset: srcset.unwrap_or_default(), preview, sizes, alt }
     }
 
-    /// Like [`Self::of`], with the hotel's description if the photo is among its uploads.
+    /// Like [`Self::new`], with the hotel's description if the photo is among its uploads.
     pub fn described(
         address: &str,
         sizes: &'static str,
@@ -61,7 +61,7 @@ impl Photo {
     ) -> Self {
         let id = address.strip_prefix(PHOTOS).and_then(|rest| rest.split('/').next()?.parse().ok());
         let alt = uploads.iter().find(|photo| Some(photo.id) == id).map(|photo| photo.alt_text.as_str());
-        Self::of(address, sizes, alt.filter(|text| !text.is_empty()).unwrap_or(otherwise))
+        Self::new(address, sizes, alt.filter(|text| !text.is_empty()).unwrap_or(otherwise))
     }
 }
 
@@ -93,7 +93,7 @@ pub(crate) fn of_hotel(source: &PictureSource<'_>, now: Timestamp, wide: bool) -
         )
     };
     let photo = source.photos.iter().find(|photo| is_shown(photo));
-    let photo = photo.map(|photo| Photo::of(photo, if wide { WIDE } else { CARD }, source.name));
+    let photo = photo.map(|photo| Photo::new(photo, if wide { WIDE } else { CARD }, source.name));
     let (width, height) = if wide { (1280, 420) } else { (640, 400) };
     Picture { photo, day: address(hour), night: address(dark), alt: source.name.to_owned(), width, height }
 }

@@ -49,22 +49,22 @@ impl Readiness {
     pub fn of_settings(context: &PageContext, hotel: &Hotel) -> Self {
         let locale = context.locale;
         let page = |subject: &str| format!("/desk/{}/hotel{subject}", hotel.id);
-        let mut found = Self::default();
+        let mut check = Self::default();
         if !hotel.active {
-            found.fail(
+            check.fail(
                 text!(locale, "desk-off-sale-warning", name = &hotel.name),
                 "settings-profile",
                 &page(""),
             );
         }
         if plans_on_sale(hotel).all(|plan| plan.is_private) {
-            found.fail(text!(locale, "setup-check-no-rate"), "settings-rate-plans", &page("/rate-plans"));
+            check.fail(text!(locale, "setup-check-no-rate"), "settings-rate-plans", &page("/rate-plans"));
         }
         if context.site.dependencies.bank.test {
-            found.fail(text!(locale, "setup-done-tests"), "setup-step-payments", BANK);
+            check.fail(text!(locale, "setup-done-tests"), "setup-step-payments", BANK);
         }
         if !context.site.has_mail_server() {
-            found.fail(text!(locale, "setup-check-no-mail"), "setup-add-mail-server", MAIL);
+            check.fail(text!(locale, "setup-check-no-mail"), "setup-add-mail-server", MAIL);
         }
         let mut ways = BTreeMap::<WayToPay, BTreeSet<&str>>::new();
         for plan in plans_on_sale(hotel) {
@@ -74,61 +74,61 @@ impl Readiness {
         for (way, names) in ways {
             let rates = locale.language.join(names);
             match way {
-                WayToPay::Card => found.passed.push(text!(locale, "setup-check-card", rates = rates)),
+                WayToPay::Card => check.passed.push(text!(locale, "setup-check-card", rates = rates)),
                 WayToPay::Transfer => {
                     let days = u32::from(hotel.transfer_days.unwrap_or(Deposit::DAYS));
-                    found.passed.push(text!(locale, "setup-check-transfer", rates = rates, days = days));
+                    check.passed.push(text!(locale, "setup-check-transfer", rates = rates, days = days));
                 }
-                WayToPay::AtHotel => found.passed.push(text!(locale, "setup-check-at-hotel", rates = rates)),
+                WayToPay::AtHotel => check.passed.push(text!(locale, "setup-check-at-hotel", rates = rates)),
                 WayToPay::ByArrangement => {
                     let why = text!(locale, "setup-check-no-account", rates = rates);
-                    found.fail(why, "setup-check-enter-iban", &page("/invoicing#f-invoicing-iban"));
+                    check.fail(why, "setup-check-enter-iban", &page("/invoicing#f-invoicing-iban"));
                 }
             }
         }
         match &hotel.vat_id {
             _ if hotel.invoicing.disabled => {}
-            Some(number) => found.passed.push(text!(locale, "setup-check-tax-number", number = number)),
+            Some(number) => check.passed.push(text!(locale, "setup-check-tax-number", number = number)),
             None => {
-                found.lacks_tax_number = true;
-                found.fail(text!(locale, "desk-tax-id-missing"), "desk-tax-id-enter", &page("/invoicing"));
+                check.lacks_tax_number = true;
+                check.fail(text!(locale, "desk-tax-id-missing"), "desk-tax-id-enter", &page("/invoicing"));
             }
         }
-        found
+        check
     }
 
     /// The whole check: also the faults of the server, and a guest's search for a night.
     pub async fn of(context: &PageContext, hotel: &Hotel) -> Result<Self, PageError> {
         let locale = context.locale;
-        let mut found = Self::of_settings(context, hotel);
+        let mut check = Self::of_settings(context, hotel);
         let problems = context.site.installation.as_ref().map(|server| server.problems()).unwrap_or_default();
         let has_problem = |kind: &str| problems.iter().any(|problem| problem.kind == kind);
         for (kind, href) in PROBLEMS.into_iter().filter(|(kind, _)| has_problem(kind)) {
             let remedy = if href == "/operate" { "desk-problems-status" } else { "desk-problems-details" };
-            found.fail(text!(locale, &format!("desk-problem-{kind}")), remedy, href);
+            check.fail(text!(locale, &format!("desk-problem-{kind}")), remedy, href);
         }
         if context.site.has_mail_server() && !has_problem("mail") {
-            found.passed.push(text!(locale, "setup-check-mail"));
+            check.passed.push(text!(locale, "setup-check-mail"));
         }
         let desk = format!("/desk/{}", hotel.id);
         if let Some(night) = hotel.untaxed_from(format::today_in(context.hotel_now, &hotel.time_zone)) {
             let why = text!(locale, "desk-untaxed", date = format::day(locale, night));
-            found.fail(why, "settings-taxes", &format!("{desk}/hotel/taxes"));
+            check.fail(why, "settings-taxes", &format!("{desk}/hotel/taxes"));
         }
         if context.client().call(&context.anonymous(), GetHotelBank { hotel: hotel.id }).await?.is_failing {
-            found.fail(text!(locale, "desk-problem-bank"), "settings-stripe", &format!("{desk}/stripe"));
+            check.fail(text!(locale, "desk-problem-bank"), "settings-stripe", &format!("{desk}/stripe"));
         }
         if hotel.active && plans_on_sale(hotel).any(|plan| !plan.is_private) {
             match first_arrival(context, hotel).await? {
                 Some(date) => {
-                    found.passed.push(text!(locale, "setup-check-night", date = format::day(locale, date)));
+                    check.passed.push(text!(locale, "setup-check-night", date = format::day(locale, date)));
                 }
                 None => {
-                    found.fail(text!(locale, "setup-check-no-night"), "desk-rates", &format!("{desk}/rates"));
+                    check.fail(text!(locale, "setup-check-no-night"), "desk-rates", &format!("{desk}/rates"));
                 }
             }
         }
-        Ok(found)
+        Ok(check)
     }
 
     /// The key of the page's title.

@@ -6,7 +6,7 @@ use domain::pricing::allocate;
 use protocol::Timestamp;
 use serde::Serialize;
 
-use crate::kit::{Locale, format, text};
+use crate::kit::{format, text};
 use crate::parts::view::HotelView;
 use crate::parts::{party, terms};
 

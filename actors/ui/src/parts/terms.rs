@@ -23,11 +23,8 @@ pub(crate) fn in_brief(quote: &Quote, locale: Locale, now: Timestamp) -> String 
     match quote.penalty_at(now) {
         0 => {
             let until = later_fees(quote, now).next().map_or(quote.policy.guest_until, |(at, _)| at);
-            text!(
-                locale,
-                "results-free-until",
-                until = format::deadline(locale, until, &quote.time_zone, now)
-            )
+            let until = format::deadline(locale, until, &quote.time_zone, now);
+            text!(locale, "results-free-until", until = until)
         }
         fee if fee >= quote.total => text!(locale, "terms-non-refundable"),
         _ => text!(locale, "terms-not-free"),

@@ -1,14 +1,14 @@
 //! Data of templates that several pages share.
 
 use contracts::payments::rooms_text;
-use contracts::reservations::{Quote, Reservation};
+use contracts::reservations::{ExtraChoice, Quote, Reservation};
 use domain::{Date, Hotel, HotelTimes, Money, TaxAmount};
 use protocol::Timestamp;
 use serde::Serialize;
 
 use crate::kit::format::{self, amount};
 use crate::kit::{Locale, text};
-use crate::parts::extras::ExtraField;
+use crate::parts::extras::{self, ExtraField};
 use crate::parts::picture::{Picture, PictureSource, of_hotel};
 use crate::parts::rooms::RoomLine;
 use crate::parts::{party, terms};
@@ -62,8 +62,15 @@ impl HotelView {
         Quote { room_name, plan_name, extras, combined, ..quote.clone() }
     }
 
-    /// Translates the labels of the fields for extras.
-    pub fn translated_extras(&self, mut fields: Vec<ExtraField>) -> Vec<ExtraField> {
+    /// The [fields](extras::fields) for the extras of a quote, with translated labels.
+    pub fn extra_fields(
+        &self,
+        quote: &Quote,
+        chosen: Option<&[ExtraChoice]>,
+        guests: u32,
+    ) -> Vec<ExtraField> {
+        let price_list = (&self.profile.extras[..], quote.currency);
+        let mut fields = extras::fields(self.locale, price_list, &quote.current_extras(), chosen, guests);
         for field in &mut fields {
             field.label = self.text(&field.label).to_owned();
         }

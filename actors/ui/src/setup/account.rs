@@ -78,11 +78,11 @@ pub(super) async fn own_hotel(context: &mut PageContext) -> Result<Option<HotelI
     loop {
         let request = ListManagedHotels { after, limit: HOTELS_PAGE };
         let pages = context.client().call_every_shard(&call, request).await?;
-        let found = pages.iter().flatten().find(|managed| !managed.hotel.demo);
+        let own = pages.iter().flatten().find(|managed| !managed.hotel.demo);
         let full = pages.iter().filter(|hotels| hotels.len() == HOTELS_PAGE as usize);
         after = full.filter_map(|hotels| hotels.last()).map(|last| last.hotel.id).min();
-        if found.is_some() || after.is_none() {
-            return Ok(found.map(|managed| managed.hotel.id));
+        if own.is_some() || after.is_none() {
+            return Ok(own.map(|managed| managed.hotel.id));
         }
     }
 }

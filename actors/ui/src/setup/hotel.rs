@@ -10,6 +10,7 @@ use serde::Serialize;
 
 use crate::kit::{Fields, Locale, PageContext, PageError, template, text};
 use crate::parts::hotel::{Editor, Outcome, Sheet, location, rate_plans, subjects};
+use crate::parts::operator::Operator;
 
 /// In their order.
 pub(super) const STEPS: [&str; 7] = ["hotel", "country", "rooms", "taxes", "seasons", "terms", "prices"];
@@ -25,7 +26,7 @@ template!(StepPage, "setup/hotel.html");
 
 #[handler]
 pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let call = super::operator(&mut context).await?.call;
+    let call = Operator::signed_in(&mut context).await?.call;
     let at = STEPS.iter().position(|step| context.path().ends_with(step)).ok_or(PageError::NotFound)?;
     // After Back, the first step has no id in its address, and must not make a second hotel.
     let hotel = match fields.one::<domain::HotelId, _>("hotel") {
@@ -82,12 +83,9 @@ fn suggest(input: &mut HotelInput, step: &str, locale: Locale) {
         }
         "terms" if hotel.cancellation_policies.is_empty() => {
             let name = text!(locale, "settings-first-policy");
+            hotel.payment_terms.push(NamedPaymentTerms { name: name.clone(), payment: Default::default() });
             let cancellation = Cancellation::new(Some(24), 100);
             hotel.cancellation_policies.push(CancellationPolicy { name, cancellation });
-            hotel.payment_terms.push(NamedPaymentTerms {
-                name: text!(locale, "settings-first-policy"),
-                payment: Default::default(),
-            });
         }
         "prices" => hotel.active = true,
         _ => {}

@@ -4,7 +4,7 @@ use contracts::reservations::GetManagedHotel;
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::{operator, show, step_after};
+use super::{show, step_after};
 use crate::installation::Table;
 use crate::kit::{Fields, PageContext, PageError, template, text};
 use crate::parts::operator::{Operator, unavailable};
@@ -31,9 +31,9 @@ template!(DoneStep, "setup/done.html");
 
 #[handler]
 pub(super) async fn settings(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let table = Table::ALL.into_iter().find(|table| context.path().ends_with(table.into_str()));
-    let table = table.ok_or(PageError::NotFound)?;
-    let operator = &operator(&mut context).await?;
+    let name = context.path().rsplit('/').next().unwrap_or_default();
+    let table: Table = name.parse().map_err(|_| PageError::NotFound)?;
+    let operator = &Operator::signed_in(&mut context).await?;
     let defaults = &[("transport", "smtp"), ("bank", "stripe")];
     match (SettingsRequest { context: &context, operator, table, defaults }).answer(fields).await? {
         Outcome::Shown(shown) => {
@@ -45,7 +45,7 @@ pub(super) async fn settings(mut context: PageContext, fields: Fields) -> Result
 
 #[handler]
 pub(super) async fn done(mut context: PageContext) -> Result<Response, PageError> {
-    let Operator { installation, call, .. } = operator(&mut context).await?;
+    let Operator { installation, call, .. } = Operator::signed_in(&mut context).await?;
     let states = futures::try_join!(installation.state(Table::Mail), installation.state(Table::Backups));
     let (mail, backups) = states.map_err(unavailable)?;
     // The recovery file must not depend on the hotel's shard.

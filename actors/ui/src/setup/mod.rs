@@ -9,7 +9,6 @@ use poem::{Response, Route};
 use serde::Serialize;
 
 use crate::kit::{PageContext, PageError, View};
-use crate::parts::operator::Operator;
 
 /// The last part of each step's path, and of its message `setup-step-NAME`.
 const STEPS: [&str; 12] = [
@@ -65,10 +64,4 @@ fn show<V: View>(
 fn step_after(step: &str) -> String {
     let next = STEPS.into_iter().skip_while(|other| *other != step).nth(1);
     format!("/setup/{}", next.unwrap_or("done"))
-}
-
-/// Also limits the page to the languages of the set-up.
-async fn operator(context: &mut PageContext) -> Result<Operator, PageError> {
-    context.locale = context.locale.among(&language::Language::STAFF);
-    Operator::of(context).await
 }

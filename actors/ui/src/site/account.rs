@@ -121,11 +121,8 @@ pub(super) async fn change_password(mut context: PageContext, fields: Fields) ->
         match accounts.change_password(&account, current, new).await {
             Ok(_) => {
                 context.end_visit().await;
-                return Ok(context.redirect_with(
-                    "/sign-in?next=%2Faccount",
-                    "",
-                    text!(locale, "reset-done"),
-                ));
+                let done = text!(locale, "reset-done");
+                return Ok(context.redirect_with("/sign-in?next=%2Faccount", "", done));
             }
             Err(AccountError::WrongPassword) => {
                 form.reject("/current-password", text!(locale, "sign-in-not-your-password"));
@@ -217,9 +214,9 @@ async fn page(
     submitted: impl FnOnce(&mut AccountPage),
 ) -> Result<Response, PageError> {
     let mut page = AccountPage {
-        sessions: SessionsView::of(context, call).await?,
+        sessions: SessionsView::read(context, call).await?,
         two_step: two_step::status(context, &account).await?,
-        passkeys: PasskeysView::of(context, &account).await?,
+        passkeys: PasskeysView::read(context, &account).await?,
         form: profile_form(context, &account).view(),
         email_form: Form::<EmailChange>::new(context).view(),
         password_form: Form::<PasswordChange>::new(context).view(),

@@ -17,7 +17,7 @@ use super::change_offers::{self, OfferCard};
 use super::checkout::busy_network_text;
 use super::lookup::{self, OpenedBooking, Visitor};
 use super::search::SearchForm;
-use crate::kit::form::redirect_with_failure;
+use crate::kit::form::{redirect_with_failure, retry_at};
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, escape, template, text};
 use crate::parts::extras::{self, ExtraField};
 use crate::parts::rooms::{RoomLine, StayNumber};
@@ -137,15 +137,9 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     // Extras that the guest has not touched follow the party.
     let chosen = extras::chosen(&fields, price_list, &booked, guests)
         .filter(|_| !extras::are_as_booked(&fields, price_list, &booked));
-    let extras = extras::fields(
-        locale,
-        (price_list, quote.currency),
-        &booked,
-        chosen.as_deref(),
-        guests.max(quote.guests),
-    );
+    let most = guests.max(quote.guests);
     // They belong to the whole booking.
-    let extras = if room.is_some() { Vec::new() } else { hotel.translated_extras(extras) };
+    let extras = if room.is_some() { Vec::new() } else { hotel.extra_fields(quote, chosen.as_deref(), most) };
     let priced = extras.iter().fold(search.query(), |query, extra| format!("{query}&{}", extra.quantity));
     if context.is_posted() {
         let address = format!("{href}/change?{}", query(&fields));
@@ -153,7 +147,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
             return Ok(context.redirect(&format!("{address}#offers")));
         };
         if choice.priced.as_ref().is_some_and(|shown| *shown != priced || !search.is_valid()) {
-            return Ok(failed(&mut context, &address, "change-edited", "change-price-expired-text"));
+            return Ok(retry_at(&mut context, &address, "change-edited", "change-price-expired-text"));
         }
         return change(&mut context, &opened, &address, choice).await;
     }
@@ -211,16 +205,12 @@ fn query(fields: &Fields) -> String {
 
 /// Gives up a change that is not paid.
 async fn withdraw(context: &mut PageContext, opened: &OpenedBooking) -> Result<Response, PageError> {
-    let left = context
-        .client()
-        .call(&opened.call, WithdrawChange { reservation: opened.reservation.id, expect: None })
-        .await?;
-    if left.status().takes_rooms() {
+    let withdrawal = WithdrawChange { reservation: opened.reservation.id, expect: None };
+    let booking = context.client().call(&opened.call, withdrawal).await?;
+    if booking.status().takes_rooms() {
         // Another tab may have paid for it.
-        context.flash(
-            "",
-            text!(context.locale, if was_made(&left) { "change-done" } else { "change-withdrawn" }),
-        );
+        let key = if was_made(&booking) { "change-done" } else { "change-withdrawn" };
+        context.flash("", text!(context.locale, key));
     }
     Ok(context.redirect(&opened.href()))
 }
@@ -240,17 +230,13 @@ async fn change(
     let offer = dependencies.offers.unpack(&super::change_offers::SEALED, &sealed);
     let offer = offer.filter(|(offer, _)| offer.new_stay.expires_at > context.hotel_now);
     let Some((offer, difference)) = offer.filter(|(offer, _)| offer.change_of == reservation) else {
-        return Ok(failed(context, address, "change-price-expired", "change-price-expired-text"));
+        return Ok(retry_at(context, address, "change-price-expired", "change-price-expired-text"));
     };
     let mut request = ChangeStay::new(reservation, offer.new_stay);
     let changed = match context.client().preview(&opened.call, request.clone()).await {
         Ok(preview) if preview.reply.change.difference() != difference => {
-            return Ok(failed(
-                context,
-                address,
-                "change-difference-changed",
-                "change-difference-changed-text",
-            ));
+            let (title, text) = ("change-difference-changed", "change-difference-changed-text");
+            return Ok(retry_at(context, address, title, text));
         }
         Ok(_) => {
             request.keep_price = choice.keep_price;
@@ -264,9 +250,7 @@ async fn change(
         Ok(changed) if changed.change.status == ChangeStatus::AwaitingPayment => {
             return Ok(context.redirect(&format!("{href}/pay")));
         }
-        Ok(_) => {
-            return Ok(context.redirect_with(&href, "", text!(locale, "change-done")));
-        }
+        Ok(_) => return Ok(context.redirect_with(&href, "", text!(locale, "change-done"))),
         // Another tab, or the first of two clicks, has made this change.
         Err(Failure::Refused(Refusal::NothingChanges) | Failure::KeyReused) => {
             return Ok(context.redirect(&href));
@@ -278,11 +262,6 @@ async fn change(
         Err(failure) => return Err(failure.into()),
     };
     Ok(redirect_with_failure(context, address, &text!(locale, title), &text))
-}
-
-fn failed(context: &mut PageContext, address: &str, title: &str, text: &str) -> Response {
-    let locale = context.locale;
-    redirect_with_failure(context, address, &text!(locale, title), &text!(locale, text))
 }
 
 /// The form for one room of a booking. Unlike a booking, a room may have children only.

@@ -86,7 +86,7 @@ impl<'a> Checkout<'a> {
         let (quote, is_expired) = sealed_offer::open(context, sealed).ok_or(PageError::BadRequest)?;
         let hotel = lookup::hotel(context, quote.hotel).await?;
         lookup::set_time(context, quote.hotel).await;
-        let earlier = Earlier::of(context, &quote).await?;
+        let earlier = Earlier::list(context, &quote).await?;
         Ok(Self { sealed, quote, is_expired, hotel, earlier, is_limited: false })
     }
 
@@ -147,11 +147,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         return Ok(context.redirect(&address(&sealed, checkout.earlier.count())));
     }
     let mut form = guest_form::empty(&context, &checkout.quote);
-    if !form.restore(&context, &fields)
-        && let Ok(Some(account)) = lookup::account(&mut context).await
-    {
-        form.fill("/name", account.name);
-        form.fill("/email", account.email);
+    if !form.restore(&context, &fields) {
+        lookup::fill_from_account(&mut context, &mut form).await;
     }
     page(&mut context, &Checkout { is_limited: limited, ..checkout }, form).await
 }
@@ -221,9 +218,7 @@ pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Res
         Err(Failure::Refused(refusal)) if is_limited && !matches!(refusal, Refusal::SoldOut { .. }) => {
             form.fail(text!(locale, "enquiry-not-booked"), wording::for_guests(locale, &refusal));
         }
-        Err(Failure::Refused(refusal)) => {
-            return back_to_hotel(&mut context, quote, &refusal).await;
-        }
+        Err(Failure::Refused(refusal)) => return back_to_hotel(&mut context, quote, &refusal).await,
         Err(failure) => return Err(failure.into()),
     }
     Checkout { is_limited, ..checkout }.retry(&mut context, form).await
@@ -259,7 +254,7 @@ async fn pay(
         }
         _ => return Ok(context.redirect(&confirm::next_step(held))),
     };
-    match card::start(context, &call, &booking, card::Due::of(held, None), card, once).await? {
+    match card::start(context, &call, &booking, card::Due::new(held, None), card, once).await? {
         Attempt::AmountChanged => Ok(card::amount_changed(context, &format!("{booking}/pay"))),
         Attempt::Started(_) | Attempt::OtherOpen => Ok(context.redirect(&format!("{booking}/paying"))),
         Attempt::BadCard => Ok(card::refused(context, &format!("{booking}/pay"))),
@@ -319,13 +314,7 @@ async fn page(
         form.once =
             format!("once_{:032x}_{}", protocol::codec::hash128(&[sealed.as_bytes()]), earlier.count());
     }
-    let extras = extras::fields(
-        locale,
-        (&profile.extras, quote.currency),
-        &quote.current_extras(),
-        None,
-        quote.guests,
-    );
+
     let mut payment = Schedule::at_checkout(quote, profile).form(&profile.name, locale, now);
     payment.transfer.take_if(|_| !context.site.delivers_codes());
     let view = CheckoutPage {
@@ -335,7 +324,7 @@ async fn page(
         stay: StaySummary::offered(quote, hotel, locale, now),
         free: quote.total == 0,
         savings: savings(locale, quote),
-        extras: hotel.translated_extras(extras),
+        extras: hotel.extra_fields(quote, None, quote.guests),
         payment,
         bank,
         enquiry,

@@ -83,7 +83,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let hotel = lookup::hotel(&mut context, id).await?;
     lookup::set_time(&mut context, id).await;
     let locale = context.locale;
-    let mut search = SearchForm::of(&fields, context.hotel_now, locale);
+    let mut search = SearchForm::from_fields(&fields, context.hotel_now, locale);
     search.children.sort_unstable();
     let back_href = format!("/hotels/{id}?{}#rooms", search.query());
     let is_possible =

@@ -188,14 +188,8 @@ async fn mail(
     let after = send(context, call, &hold, None, false).await?;
     let check = after.booker.email_check;
     if check.mails > hold.booker.email_check.mails {
-        context.flash(
-            "",
-            text!(
-                context.locale,
-                "confirm-sent",
-                email = after.booker.guest.email.as_deref().unwrap_or_default()
-            ),
-        );
+        let email = after.booker.guest.email.as_deref().unwrap_or_default();
+        context.flash("", text!(context.locale, "confirm-sent", email = email));
     } else if check.code.is_some() && check.mails < EmailCheck::MAILS_MAX {
         context.flash("heed", text!(context.locale, "confirm-just-sent"));
     }

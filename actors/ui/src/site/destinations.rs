@@ -45,36 +45,29 @@ pub(super) struct Link {
 pub(super) async fn complete(context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let text = fields.one::<Place, String>("q").unwrap_or_default();
     let locale = context.locale;
-    let option = |found: &Destination| {
-        let name = label(locale, found);
-        match found {
-            Destination::Place(found) => {
-                let hotels = match found.city.hotels {
-                    0 => text!(locale, "search-no-hotels"),
-                    hotels => text!(locale, "hotels", hotels = hotels),
-                };
-                let is_region = found.city.kind == PlaceKind::Region;
-                let note = if is_region { text!(locale, "place-region", hotels = hotels) } else { hotels };
-                Suggestion {
-                    id: found.city.api_id(),
-                    matched: matched_name(found, &name).map(Into::into),
-                    name,
-                    note,
-                }
-            }
-            Destination::Hotel(hotel) => Suggestion {
-                id: hotel.id.to_string(),
-                name,
-                matched: None,
-                note: text!(locale, "place-hotel"),
-            },
-        }
-    };
-    let view = Suggestions { options: suggest(&context, &text).await?.iter().map(option).collect() };
+    let listed = suggest(&context, &text).await?;
+    let view = Suggestions { options: listed.iter().map(|one| suggestion(locale, one)).collect() };
     let html = context.site.renderer(locale).render(Suggestions::TEMPLATE, &view)?;
     let response = Response::builder().content_type("text/html; charset=utf-8");
     let response = response.header(header::VARY, "accept-language, cookie");
     Ok(response.header(header::CACHE_CONTROL, "public, max-age=60").body(html))
+}
+
+fn suggestion(locale: Locale, destination: &Destination) -> Suggestion {
+    let name = label(locale, destination);
+    let (id, matched, note) = match destination {
+        Destination::Place(place) => {
+            let hotels = match place.city.hotels {
+                0 => text!(locale, "search-no-hotels"),
+                hotels => text!(locale, "hotels", hotels = hotels),
+            };
+            let is_region = place.city.kind == PlaceKind::Region;
+            let note = if is_region { text!(locale, "place-region", hotels = hotels) } else { hotels };
+            (place.city.api_id(), matched_name(place, &name).map(Into::into), note)
+        }
+        Destination::Hotel(hotel) => (hotel.id.to_string(), None, text!(locale, "place-hotel")),
+    };
+    Suggestion { id, name, matched, note }
 }
 
 /// The destinations that a text can mean, the most likely one first.
@@ -119,7 +112,7 @@ pub(super) async fn of_id(context: &PageContext, place: &CityName) -> Option<Cit
 
 /// The hotel of which the text is the whole name, if there is exactly one.
 pub(super) fn only_hotel(listed: &[Destination]) -> Option<HotelId> {
-    let mut exact = listed.iter().filter_map(|found| match found {
+    let mut exact = listed.iter().filter_map(|destination| match destination {
         Destination::Hotel(HotelMatch { id, is_exact: true, .. }) => Some(*id),
         Destination::Hotel(_) | Destination::Place(_) => None,
     });
@@ -143,20 +136,20 @@ pub(super) fn runners_up(
     chosen: Option<&City>,
     search: &SearchForm,
 ) -> Vec<Link> {
-    let is_other = |found: &&Destination| match (found, chosen) {
+    let is_other = |destination: &&Destination| match (destination, chosen) {
         (_, None) => true,
-        (Destination::Place(found), Some(chosen)) => {
-            is_alternative(&found.city, chosen)
-                && matches!(found.kind, CityMatchKind::Name | CityMatchKind::Code)
+        (Destination::Place(place), Some(chosen)) => {
+            is_alternative(&place.city, chosen)
+                && matches!(place.kind, CityMatchKind::Name | CityMatchKind::Code)
         }
         (Destination::Hotel(hotel), Some(_)) => hotel.is_exact,
     };
-    let link = |found: &Destination| {
-        let href = match found {
-            Destination::Place(found) => format!("/search?city={}&{}", found.city.api_id(), search.query()),
+    let link = |destination: &Destination| {
+        let href = match destination {
+            Destination::Place(place) => format!("/search?city={}&{}", place.city.api_id(), search.query()),
             Destination::Hotel(hotel) => hotel_href(hotel.id, search),
         };
-        Link { name: label(locale, found), href }
+        Link { name: label(locale, destination), href }
     };
     let most = if chosen.is_some() { RUNNERS_UP } else { SUGGESTIONS.into() };
     listed.iter().filter(is_other).take(most).map(link).collect()
@@ -199,15 +192,15 @@ pub(super) fn whereabouts(locale: Locale, place: &City, hotel: &FoundHotel) -> S
 }
 
 fn of_chosen<'a>(listed: &'a [Destination], chosen: &City) -> Option<&'a CityMatch> {
-    listed.iter().find_map(|found| match found {
-        Destination::Place(found) if found.city.id == chosen.id => Some(found),
+    listed.iter().find_map(|destination| match destination {
+        Destination::Place(place) if place.city.id == chosen.id => Some(place),
         Destination::Place(_) | Destination::Hotel(_) => None,
     })
 }
 
-fn label(locale: Locale, found: &Destination) -> String {
-    match found {
-        Destination::Place(found) => places::full_name(locale, &found.city),
+fn label(locale: Locale, destination: &Destination) -> String {
+    match destination {
+        Destination::Place(place) => places::full_name(locale, &place.city),
         Destination::Hotel(hotel) => {
             format!("{}{}{}", hotel.name, locale.language.separator(), places::city(locale, &hotel.city))
         }
@@ -215,9 +208,9 @@ fn label(locale: Locale, found: &Destination) -> String {
 }
 
 /// The name that matched, if it is not the one that is shown: `Monaco di Baviera` for Munich.
-fn matched_name<'a>(found: &'a CityMatch, shown: &str) -> Option<&'a str> {
-    let is_shown = found.city.name.starts_with(&*found.name) || shown.contains(&*found.name);
-    (found.kind != CityMatchKind::Spelling && !is_shown).then_some(&*found.name)
+fn matched_name<'a>(place: &'a CityMatch, shown: &str) -> Option<&'a str> {
+    let is_shown = place.city.name.starts_with(&*place.name) || shown.contains(&*place.name);
+    (place.kind != CityMatchKind::Spelling && !is_shown).then_some(&*place.name)
 }
 
 /// The inhabitants of a hotel's own city; 0 if their number is not known.

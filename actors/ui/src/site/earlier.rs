@@ -40,7 +40,7 @@ pub(super) struct Earlier(Vec<Reservation>);
 impl Earlier {
     /// Those of the account and of this browser. Without an answer there are none: the idempotency key still protects a form that
     /// is sent twice.
-    pub async fn of(context: &mut PageContext, quote: &Quote) -> Result<Self, PageError> {
+    pub async fn list(context: &mut PageContext, quote: &Quote) -> Result<Self, PageError> {
         if context.is_new_session {
             return Ok(Self(Vec::new()));
         }
@@ -48,7 +48,7 @@ impl Earlier {
         calls.push(context.on_behalf_of(&context.session.guest).await?);
         let check_in = Some(quote.stay.check_in());
         let until = tokio::time::Instant::now() + WAIT;
-        let mut found = Vec::new();
+        let mut bookings = Vec::new();
         for call in calls {
             let mut request = ListReservations {
                 by: ListBy::OwnerAt(quote.hotel),
@@ -56,14 +56,14 @@ impl Earlier {
             };
             let call = Call { deadline: call.deadline.min(until), ..call };
             while let Ok(page) = context.client().call(&call, request.clone()).await {
-                found.extend(page.items.into_iter().map(|(_, booking)| booking));
+                bookings.extend(page.items.into_iter().map(|(_, booking)| booking));
                 request.after = page.scanned_to;
                 if request.after.is_none() {
                     break;
                 }
             }
         }
-        Ok(Self(found))
+        Ok(Self(bookings))
     }
 
     /// Their number. It only grows, so an address or a form with another number was made before the latest booking.
@@ -101,9 +101,7 @@ impl Earlier {
             let stay = StaySummary::booked(one, hotel, locale, now);
             Booking { id: one.id.to_string(), stay, guest: &one.booker.guest.name, status: status_label(one) }
         });
-        context.show(
-            &text!(locale, "earlier-title"),
-            &EarlierPage { bookings: bookings.collect(), another_href },
-        )
+        let view = EarlierPage { bookings: bookings.collect(), another_href };
+        context.show(&text!(locale, "earlier-title"), &view)
     }
 }

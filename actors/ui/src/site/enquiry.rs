@@ -11,7 +11,7 @@ use super::lookup;
 use super::search::SearchForm;
 use crate::kit::form::Choice;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
-use crate::parts::{party, picture};
+use crate::parts::party;
 
 #[derive(Serialize)]
 struct EnquiryPage<'a> {
@@ -97,10 +97,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     } else if !form.restore(&context, &fields) {
         form.read(&fields);
         form.clear_errors();
-        if let Ok(Some(account)) = lookup::account(&mut context).await {
-            form.fill("/name", account.name);
-            form.fill("/email", account.email);
-        }
+        lookup::fill_from_account(&mut context, &mut form).await;
     }
     let on_sale = profile.room_types.iter().filter(|room| room.active);
     let room_types = on_sale.map(|room| Choice::new(room.id, hotel.text(&room.name)));
@@ -118,7 +115,6 @@ pub(super) async fn sent(mut context: PageContext) -> Result<Response, PageError
     let phone = hotel.profile.phone.as_deref();
     let href = format!("/hotels/{id}");
     let links = vec![Link { href: &href, label: "enquiry-back" }];
-    let picture = picture::of_city(77, 44.0, 50_000);
-    let view = MessagePage { text: "enquiry-sent-text", links, phone, request_id: None, picture };
+    let view = MessagePage { phone, ..MessagePage::after_sending("enquiry-sent-text", links) };
     context.show(&text!(context.locale, "enquiry-sent"), &view)
 }

@@ -27,6 +27,13 @@ pub(super) struct MessagePage<'a> {
 }
 template!(MessagePage<'_>, "site/message.html");
 
+impl<'a> MessagePage<'a> {
+    /// The page after a form has sent an email.
+    pub fn after_sending(text: &'a str, links: Vec<Link<'a>>) -> Self {
+        Self { text, links, phone: None, request_id: None, picture: picture::of_city(77, 44.0, 50_000) }
+    }
+}
+
 #[derive(Serialize)]
 pub(super) struct Link<'a> {
     pub href: &'a str,

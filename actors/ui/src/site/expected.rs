@@ -3,7 +3,7 @@
 use input::{Input, Text};
 use poem::Response;
 
-use crate::kit::form::redirect_with_failure;
+use crate::kit::form::retry_at;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, text};
 
 #[derive(Clone, Input)]
@@ -38,6 +38,5 @@ pub(super) fn view(context: &PageContext, fields: &Fields, card_error: Option<&s
 /// Redirects to the page of the form, which then shows these messages.
 pub(super) fn retry(context: &mut PageContext, title: &str, text: &str) -> Response {
     let address = context.path().to_owned();
-    let locale = context.locale;
-    redirect_with_failure(context, &address, &text!(locale, title), &text!(locale, text))
+    retry_at(context, &address, title, text)
 }

@@ -14,15 +14,15 @@ use crate::kit::{Fields, PageContext, PageError, download};
 #[handler]
 pub(super) async fn confirmation(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let opened = lookup::booking(&mut context, &fields).await?;
-    let made = context.site.dependencies.documents.confirmation(&opened.call, opened.reservation.id).await?;
-    Ok(inline_pdf(made.ok_or(PageError::NotFound)?))
+    let file = context.site.dependencies.documents.confirmation(&opened.call, opened.reservation.id).await?;
+    Ok(inline_pdf(file.ok_or(PageError::NotFound)?))
 }
 
 #[handler]
 pub(super) async fn calendar(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let opened = lookup::booking(&mut context, &fields).await?;
-    let made = context.site.dependencies.documents.calendar(&opened.call, opened.reservation.id).await?;
-    let File { name, bytes } = made.ok_or(PageError::NotFound)?;
+    let file = context.site.dependencies.documents.calendar(&opened.call, opened.reservation.id).await?;
+    let File { name, bytes } = file.ok_or(PageError::NotFound)?;
     Ok(download::named("text/calendar; charset=utf-8", "attachment", &name, bytes))
 }
 
@@ -35,8 +35,7 @@ pub(super) async fn receipt(mut context: PageContext, fields: Fields) -> Result<
         Some(number) => {
             let request = ListReservationPayments { reservation: opened.reservation.id };
             let payments = context.client().call(&opened.call, request).await?;
-            let found = payments.iter().find(|payment| payment.receipt_number.as_ref() == Some(&number));
-            found.map(|payment| payment.id)
+            payments.iter().find(|one| one.receipt_number.as_ref() == Some(&number)).map(|one| one.id)
         }
     };
     let payment = payment.ok_or(PageError::NotFound)?;
@@ -66,8 +65,8 @@ pub(super) async fn refund_receipt(mut context: PageContext, fields: Fields) -> 
 pub(super) async fn invoice(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let wanted = context.file_param("document", ".pdf")?;
     let opened = lookup::booking(&mut context, &fields).await?;
-    let made = context.site.dependencies.documents.invoice(&opened.call, wanted).await?;
-    Ok(inline_pdf(made.ok_or(PageError::NotFound)?))
+    let file = context.site.dependencies.documents.invoice(&opened.call, wanted).await?;
+    Ok(inline_pdf(file.ok_or(PageError::NotFound)?))
 }
 
 /// Draws a receipt with the hotel's logo and colour.
@@ -90,8 +89,8 @@ async fn rendered(
 pub(super) async fn qr(context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let reservation = context.param("reservation")?;
     let request = GetReservationByLink { reservation, tag: lookup::key(&fields) };
-    let found = context.find(&context.anonymous(), request).await?;
-    let drawn = svg(&context.site.secret_link(found.link()))
+    let booking = context.find(&context.anonymous(), request).await?;
+    let drawn = svg(&context.site.secret_link(booking.link()))
         .ok_or_else(|| PageError::Internal("the link is too long for a QR code".into()))?;
     Ok(download::content("image/svg+xml", download::PRIVATE, drawn))
 }

@@ -5,6 +5,7 @@ use domain::input::Email;
 use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
+use use_cases::find_booking::mail_link;
 
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
 
@@ -33,12 +34,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     match (form.submitted(&context, &fields)?, form.value.number.parse()) {
         (Some(BookingQuery { email, .. }), Ok(number)) => {
             context.site.dependencies.attempts.mail(context.address).await?;
-            use_cases::find_booking::mail_link(
-                context.client().clone(),
-                context.as_ui().await?,
-                number,
-                email,
-            );
+            mail_link(context.client().clone(), context.as_ui().await?, number, email);
             return Ok(context.redirect("/check-email/booking"));
         }
         (_, Err(_)) if !form.typed("/number").is_empty() => {

@@ -49,7 +49,7 @@ pub(super) async fn home(mut context: PageContext, fields: Fields) -> Result<Res
         }
         Some(_) | None => Vec::new(),
     };
-    let search = SearchForm::of(&fields, context.now, context.locale);
+    let search = SearchForm::from_fields(&fields, context.now, context.locale);
     let hotels: Vec<_> = few.into_iter().flatten().map(|hotel| card(&context, hotel, &search)).collect();
     let query = search.query();
     let locale = context.locale;

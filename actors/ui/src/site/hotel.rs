@@ -150,7 +150,7 @@ pub(super) async fn page(
         return Ok(context.redirect(&address));
     }
     let invitation = invitation::read(&context, id, &mut fields).await;
-    let search = SearchForm::of(&fields, context.hotel_now, context.locale);
+    let search = SearchForm::from_fields(&fields, context.hotel_now, context.locale);
     let (offers, notice) = match search.stay.filter(|_| search.is_valid()) {
         Some(stay) => offers(&context, id, stay, &search).await?,
         None => (Vec::new(), None),
@@ -234,7 +234,7 @@ pub(super) async fn page(
 fn address_with(context: &PageContext, hotel: HotelId, parameters: &str, mut fields: Fields) -> String {
     let pairs = parameters.split('&').filter_map(|pair| pair.split_once('='));
     fields.0.splice(..0, pairs.map(|(name, value)| (name.to_owned(), value.to_owned())));
-    let search = SearchForm::of(&fields, context.hotel_now, context.locale);
+    let search = SearchForm::from_fields(&fields, context.hotel_now, context.locale);
     let kept = |name| Some(crate::kit::parameter(name, &fields.one::<Text<1, 10>, String>(name)?));
     let calendar: String = ["arrival", "month"].into_iter().filter_map(kept).collect();
     format!("/hotels/{hotel}?{}{calendar}", search.query())

@@ -1,11 +1,11 @@
 //! A hotel's times, payment, taxes and extras in words.
 
-use domain::{Date, Hotel, PaymentDue, PricePart, TaxDue, TaxRule, WayToPay};
+use domain::{Currency, Date, Hotel, PaymentDue, PricePart, TaxDue, TaxRule, TouristTax, WayToPay};
 use serde::Serialize;
 
 use crate::kit::{Locale, format, text};
+use crate::parts::extras;
 use crate::parts::view::HotelView;
-use crate::parts::{extras, party};
 
 #[derive(Serialize)]
 pub(super) struct Policy {
@@ -18,19 +18,41 @@ pub(super) struct Policy {
 /// A percentage tax in words: `VAT 19 %, included in all prices, on meals only`.
 fn tax_policy(locale: Locale, tax: &TaxRule, today: Date) -> String {
     let key = if tax.included { "policy-tax-in-prices" } else { "policy-tax-in-totals" };
+    let rate = text!(locale, key, tax = &tax.name, percent = language::percentage(locale, tax.rate.to_f64()));
+    let part = match tax.applies_to {
+        PricePart::All | PricePart::Other => None,
+        PricePart::Room => Some(text!(locale, "policy-tax-room")),
+        PricePart::Meals => Some(text!(locale, "policy-tax-meals")),
+    };
+    with_validity(locale, &[Some(rate), part], (tax.valid_from, tax.valid_until), today)
+}
+
+/// A tax per person in words: its amount, when it is paid, and who is exempt.
+fn tourist_tax_policy(locale: Locale, tax: &TouristTax, currency: Currency, today: Date) -> String {
+    let key = match tax.due {
+        TaxDue::Online => "policy-person-tax-in-totals",
+        TaxDue::AtHotel => "policy-person-tax-at-hotel",
+    };
     let parts = [
-        Some(text!(locale, key, tax = &tax.name, percent = language::percentage(locale, tax.rate.to_f64()))),
-        match tax.applies_to {
-            PricePart::All | PricePart::Other => None,
-            PricePart::Room => Some(text!(locale, "policy-tax-room")),
-            PricePart::Meals => Some(text!(locale, "policy-tax-meals")),
-        },
-        tax.valid_from
-            .filter(|first| *first > today)
-            .map(|first| text!(locale, "policy-tax-from", date = format::day(locale, first))),
-        tax.valid_until.map(|last| text!(locale, "policy-tax-until", date = format::day(locale, last))),
+        Some(text!(locale, key, tax = &tax.name, amount = format::amount(locale, tax.amount, currency))),
+        tax.nights_max.map(|nights| text!(locale, "policy-person-tax-nights", nights = nights)),
+        tax.exempt_below_age.map(|age| text!(locale, "policy-person-tax-age", age = age)),
     ];
-    locale.language.join(parts.iter().flatten().map(String::as_str))
+    with_validity(locale, &parts, (tax.valid_from, tax.valid_until), today)
+}
+
+/// Joins the parts of a tax's description with its last day, and with its first day if that is still to come.
+fn with_validity(
+    locale: Locale,
+    parts: &[Option<String>],
+    (first, last): (Option<Date>, Option<Date>),
+    today: Date,
+) -> String {
+    let day = |date| format::day(locale, date);
+    let from =
+        first.filter(|first| *first > today).map(|first| text!(locale, "policy-tax-from", date = day(first)));
+    let until = last.map(|last| text!(locale, "policy-tax-until", date = day(last)));
+    locale.language.join(parts.iter().chain([&from, &until]).flatten().map(String::as_str))
 }
 
 /// The key of the message that is true of all rates.
@@ -62,7 +84,7 @@ pub(super) fn policies(
     let taxes = current.map(|tax| tax_policy(locale, tax, today));
     let per_person =
         profile.tourist_taxes.iter().filter(|tax| tax.valid_until.is_none_or(|last| last >= today));
-    let per_person = per_person.map(|tax| party::policy(locale, tax, profile.currency, today));
+    let per_person = per_person.map(|tax| tourist_tax_policy(locale, tax, profile.currency, today));
     let taxes: Vec<_> = taxes.chain(per_person).collect();
     let [from, until] =
         [profile.times.check_in, profile.times.check_out].map(|time| format::time(locale, time));

@@ -11,6 +11,7 @@ use domain::{Date, HotelId, ReservationId};
 use group::{Call, Failure};
 
 use super::places;
+use crate::kit::form::FormState;
 use crate::kit::{Fields, PageContext, PageError};
 pub(super) use crate::parts::hotel_time::set_time;
 use crate::parts::view::HotelView;
@@ -83,9 +84,17 @@ pub(super) const fn own_bookings(
 }
 
 /// The account of the signed-in user.
-pub(super) async fn account(context: &mut PageContext) -> Result<Option<Account>, PageError> {
-    let Some(call) = context.as_user().await? else { return Ok(None) };
-    Ok(context.client().call(&call, GetOwnAccount).await.ok())
+pub(super) async fn account(context: &mut PageContext) -> Option<Account> {
+    let call = context.as_user().await.ok()??;
+    context.client().call(&call, GetOwnAccount).await.ok()
+}
+
+/// Gives a form the name and the email address of the signed-in user.
+pub(super) async fn fill_from_account(context: &mut PageContext, form: &mut FormState) {
+    if let Some(account) = account(context).await {
+        form.fill("/name", account.name);
+        form.fill("/email", account.email);
+    }
 }
 
 /// A visitor's relationship to a booking.
@@ -196,7 +205,7 @@ async fn read(
 ) -> Result<Option<Reservation>, PageError> {
     match context.client().call(call, GetReservation { reservation: id }).await {
         Err(Failure::Refused(_) | Failure::Forbidden(_)) => Ok(None),
-        found => Ok(Some(found?)),
+        result => Ok(Some(result?)),
     }
 }
 

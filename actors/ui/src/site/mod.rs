@@ -154,7 +154,7 @@ pub(crate) fn routes(
     let with_error_pages = route.around(move |route, mut request: Request| {
         let site = Arc::clone(&site);
         async move {
-            let mut context = PageContext::of(&site, &request);
+            let mut context = PageContext::new(&site, &request);
             let posted = crate::kit::kept::Posted::watch(&mut request);
             let is_get = request.method() == Method::GET;
             match route.call(request).await.map(IntoResponse::into_response) {

@@ -81,22 +81,18 @@ struct PasskeyView {
 
 impl PasskeysView {
     /// The passkeys of an account.
-    pub async fn of(context: &PageContext, account: &Account) -> Result<Self, PageError> {
-        let ours = context.as_ui().await?;
-        let request = ListPasskeys { user: account.id };
-        let found = context.client().call(&ours, request).await?;
+    pub async fn read(context: &PageContext, account: &Account) -> Result<Self, PageError> {
+        let passkeys =
+            context.client().call(&context.as_ui().await?, ListPasskeys { user: account.id }).await?;
         let item = |one: &Passkey| PasskeyView {
             id: BASE64URL_NOPAD.encode(&one.passkey.credential),
-            name: match one.passkey.name.as_str() {
-                "" => text!(context.locale, "passkey-unnamed"),
-                name => user_agent::localized(context.locale, name),
-            },
+            name: user_agent::localized(context.locale, &one.passkey.name, "passkey-unnamed"),
             added: today_in(one.created_at, "UTC"),
         };
         Ok(Self {
             challenge: challenge(context),
             user: account.id.to_string(),
-            items: found.iter().map(item).collect(),
+            items: passkeys.iter().map(item).collect(),
             form: Form::<Addition>::new(context).view(),
         })
     }
@@ -120,7 +116,7 @@ pub(super) async fn add(mut context: PageContext, fields: Fields) -> Result<Resp
     let locale = context.locale;
     accounts(&context).await?.require_factor(account.id).await?;
     let Some(Addition { password, answer, public_key, algorithm }) = addition else {
-        return Ok(back(&mut context, "failed", text!(locale, "passkey-not-added")));
+        return Ok(context.redirect_failed("/account", "passkey-not-added"));
     };
     let sign_ins = context.site.dependencies.sign_ins.clone();
     let ours = context.as_ui().await?;
@@ -132,7 +128,7 @@ pub(super) async fn add(mut context: PageContext, fields: Fields) -> Result<Resp
     let Some(credential) =
         sign_ins.new_passkey((&answer.challenge, &context.session.guest), &answer.response()?, &key)
     else {
-        return Ok(back(&mut context, "failed", text!(locale, "passkey-not-added")));
+        return Ok(context.redirect_failed("/account", "passkey-not-added"));
     };
     let passkey = NewPasskey { credential, key: key.der, algorithm, name: context.browser.clone() };
     let (tone, message) = match context.attempt(&ours, AddPasskey { user: account.id, passkey }).await? {

@@ -62,7 +62,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         return Ok(context.redirect(&confirm::next_step(reservation)));
     }
     let change = reservation.pending_change();
-    let due = Due::of(reservation, change);
+    let due = Due::new(reservation, change);
     let expected = Due::expected(reservation);
     if let Some(form) = posted {
         return submit(&mut context, &opened, due, &expected, form).await;

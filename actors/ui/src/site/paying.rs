@@ -33,21 +33,20 @@ template!(WaitingPage<'_>, "site/waiting.html");
 #[handler]
 pub(super) async fn paying(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let opened = hosted::open(&mut context, &Fields::default()).await?;
-    let id = opened.reservation.id;
-    let call = opened.call.clone();
+    let (id, call) = (opened.reservation.id, &opened.call);
     let booking = opened.href();
     // Later payments of the booking are not those of the hosted page.
     if opened.is_hosted_and_over() {
         return Ok(context.redirect(&booking));
     }
     let is_back = fields.has("back");
-    let mut payment = card::latest(&context, &call, id).await?;
+    let mut payment = card::latest(&context, call, id).await?;
     if is_back
         && let Some(waiting) =
             payment.as_ref().filter(|payment| payment.status == PaymentStatus::RequiresAction)
     {
-        context.attempt(&call, GuestReturned { payment: waiting.id }).await?.ok();
-        payment = card::settled(&context, &call, id).await?;
+        context.attempt(call, GuestReturned { payment: waiting.id }).await?.ok();
+        payment = card::settled(&context, call, id).await?;
     }
     let saves_card = opened.reservation.awaited() == Some(Awaited::Card);
     let again = format!("{booking}/paying");
@@ -55,35 +54,31 @@ pub(super) async fn paying(mut context: PageContext, fields: Fields) -> Result<R
     if let Some(ended) =
         payment.as_ref().filter(|one| !one.is_open() && reservation.dues.open_payment == Some(one.id))
     {
-        card::await_applied(&context, &call, ended).await;
-        reservation = context.client().call(&call, GetReservation { reservation: id }).await?;
+        card::await_applied(&context, call, ended).await;
+        reservation = context.client().call(call, GetReservation { reservation: id }).await?;
     }
     // A new payment is on its way to payments, or a result to reservations.
     if reservation.dues.open_payment.is_some() && !payment.as_ref().is_some_and(Payment::is_open) {
         return wait(&mut context, &again, 1, saves_card);
     }
     let Some(payment) = payment else { return Ok(context.redirect(&booking)) };
-    match payment.status {
+    let next = match payment.status {
         // Includes a mistaken capture: it is refunded, and another attempt is allowed.
-        _ if payment.failure.is_some() => Ok(context.redirect(&next_attempt(&opened, &payment))),
-        PaymentStatus::Failed => Ok(context.redirect(&next_attempt(&opened, &payment))),
-        PaymentStatus::PartiallyRefunded | PaymentStatus::Refunded | PaymentStatus::Voided => {
-            Ok(context.redirect(&booking))
+        _ if payment.failure.is_some() => next_attempt(&opened, &payment),
+        PaymentStatus::Failed => next_attempt(&opened, &payment),
+        PaymentStatus::PartiallyRefunded | PaymentStatus::Refunded | PaymentStatus::Voided => booking,
+        PaymentStatus::Succeeded if opened.hosted_at.is_some() => booking,
+        PaymentStatus::Succeeded => confirm::next_step(&reservation),
+        PaymentStatus::Processing => return wait(&mut context, &again, RELOAD_SECS, saves_card),
+        PaymentStatus::RequiresAction => {
+            let Some(url) = payment.redirect_url.filter(|url| is_web_url(url)) else {
+                return wait(&mut context, &format!("{again}?back=1"), RELOAD_SECS, saves_card);
+            };
+            let title = text!(context.locale, if saves_card { "bank-card-title" } else { "bank-title" });
+            return context.show_form(&title, &BankPage { href: booking, url, is_back, saves_card });
         }
-        PaymentStatus::Succeeded if opened.hosted_at.is_some() => Ok(context.redirect(&booking)),
-        PaymentStatus::Succeeded => Ok(context.redirect(&confirm::next_step(&reservation))),
-        PaymentStatus::Processing => wait(&mut context, &again, RELOAD_SECS, saves_card),
-        PaymentStatus::RequiresAction => match payment.redirect_url.filter(|url| is_web_url(url)) {
-            Some(url) => {
-                let title = if saves_card { "bank-card-title" } else { "bank-title" };
-                context.show_form(
-                    &text!(context.locale, title),
-                    &BankPage { href: booking, url, is_back, saves_card },
-                )
-            }
-            None => wait(&mut context, &format!("{again}?back=1"), RELOAD_SECS, saves_card),
-        },
-    }
+    };
+    Ok(context.redirect(&next))
 }
 
 /// Abandons the payment: the guest wants to use another card.

@@ -38,10 +38,8 @@ struct KeptInvoice {
 pub(super) async fn export(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
     let call = signed_in(&mut context).await?;
-    Ok(export_file(
-        context.locale,
-        &use_cases::accounts::export(&context.personal_data(), &call, Person::Caller).await?,
-    ))
+    let data = use_cases::accounts::export(&context.personal_data(), &call, Person::Caller).await?;
+    Ok(export_file(context.locale, &data))
 }
 
 #[handler]
@@ -77,11 +75,11 @@ pub(super) async fn erase(mut context: PageContext, fields: Fields) -> Result<Re
             }
         }
     };
-    let invoiced = records.reservations().map(|found| &found.reservation).filter(|found| found.has_invoice());
-    let invoices = invoiced.map(|found| KeptInvoice {
-        number: BookingNumber::from(found.id).to_string(),
+    let invoiced = records.reservations().map(|record| &record.reservation).filter(|one| one.has_invoice());
+    let invoices = invoiced.map(|reservation| KeptInvoice {
+        number: BookingNumber::from(reservation.id).to_string(),
         last_year: retention
-            .invoice_kept_until(found.last_document_date())
+            .invoice_kept_until(reservation.last_document_date())
             .map(|until| until.civil().year().to_string()),
     });
     let obstacles = records.obstacles().into_iter().map(obstacle).collect();

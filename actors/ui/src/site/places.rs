@@ -25,20 +25,20 @@ pub(super) fn country(locale: Locale, city: &City) -> String {
 }
 
 /// City and country, with the region if the country has several cities of this name. A search for it finds the city.
-pub(super) fn full_name(locale: Locale, found: &City) -> String {
-    if locale.language == Language::English || found.kind == PlaceKind::Point {
-        return found.full_name.to_string();
+pub(super) fn full_name(locale: Locale, place: &City) -> String {
+    if locale.language == Language::English || place.kind == PlaceKind::Point {
+        return place.full_name.to_string();
     }
-    let city = city(locale, found);
-    let country = country(locale, found);
+    let city = city(locale, place);
+    let country = country(locale, place);
     // Without isolation, since it is the text of an input field.
     let separator = locale.language.separator();
-    let qualifier = found
+    let qualifier = place
         .full_name
-        .strip_prefix(&*found.name)
-        .and_then(|rest| rest.strip_prefix(", ")?.strip_suffix(&*found.country_name)?.strip_suffix(", "));
+        .strip_prefix(&*place.name)
+        .and_then(|rest| rest.strip_prefix(", ")?.strip_suffix(&*place.country_name)?.strip_suffix(", "));
     match qualifier {
-        _ if found.kind == PlaceKind::Country => country,
+        _ if place.kind == PlaceKind::Country => country,
         Some(qualifier) => format!("{city}{separator}{qualifier}{separator}{country}"),
         None => format!("{city}{separator}{country}"),
     }

@@ -52,7 +52,7 @@ template!(ResultsPage<'_>, "site/results.html");
 #[handler]
 pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let locale = context.locale;
-    let mut search = SearchForm::of(&fields, context.now, locale);
+    let mut search = SearchForm::from_fields(&fields, context.now, locale);
     let mut filters = fields.read::<Filters>().0;
     let city_text = search.place.clone();
     if let Ok(hotel) = city_text.parse() {

@@ -78,7 +78,7 @@ pub(super) struct SearchForm {
 
 impl SearchForm {
     /// Without dates, a weekend in two weeks is suggested.
-    pub fn of(fields: &Fields, now: Timestamp, locale: Locale) -> Self {
+    pub fn from_fields(fields: &Fields, now: Timestamp, locale: Locale) -> Self {
         let (mut search, faults) = fields.read::<Search>();
         if search.check_in.or(search.check_out).is_none() && !has_fault(&faults, &["/check_"]) {
             let friday = next_friday(today_in(now, "UTC").plus_days(13));
@@ -224,7 +224,7 @@ mod tests {
 
     fn form(pairs: &[(&str, &str)]) -> SearchForm {
         let fields = pairs.iter().map(|(name, value)| ((*name).into(), (*value).into())).collect();
-        SearchForm::of(&Fields(fields), NOW, Locale::DEFAULT)
+        SearchForm::from_fields(&Fields(fields), NOW, Locale::DEFAULT)
     }
 
     #[test]

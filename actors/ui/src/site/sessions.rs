@@ -46,15 +46,12 @@ struct AppView {
 
 impl SessionsView {
     /// The sessions of the signed-in user.
-    pub async fn of(context: &PageContext, call: &Call) -> Result<Self, PageError> {
+    pub async fn read(context: &PageContext, call: &Call) -> Result<Self, PageError> {
         let token = call.token.as_ref().map(|token| BearerToken(token.to_string()));
         let sessions = context.client().call(call, ListOwnSessions { token }).await?;
         let browser = |session: &OwnSession| BrowserView {
             id: session.id.clone(),
-            name: match session.browser.as_str() {
-                "" => text!(context.locale, "sessions-browser"),
-                known => user_agent::localized(context.locale, known),
-            },
+            name: user_agent::localized(context.locale, &session.browser, "sessions-browser"),
             used: ago(context.locale, session.refreshed_at, context.now),
             current: session.current,
         };

@@ -1,7 +1,7 @@
 //! Signing in and out.
 
 use contracts::auth::{EndSession, refresh_hash};
-use contracts::users::{CurrentPassword, GetGrants, GetOwnAccount};
+use contracts::users::{CurrentPassword, GetGrants};
 use domain::UserId;
 use domain::input::Email;
 use input::{Input, Text};
@@ -87,7 +87,7 @@ pub(super) async fn sign_in(mut context: PageContext, fields: Fields) -> Result<
     if let Some(Invited { invited }) = context.unseal(&fields, "as") {
         form.fill("/email", invited);
     } else if fields.has("again") {
-        form.fill("/email", own_email(&mut context).await.unwrap_or_default());
+        form.fill("/email", own_email(&mut context).await);
     }
     page(&mut context, next, form.view())
 }
@@ -95,13 +95,12 @@ pub(super) async fn sign_in(mut context: PageContext, fields: Fields) -> Result<
 /// The answer to a form that needs a new sign-in.
 pub(super) async fn before_form(context: &mut PageContext, kept: &str) -> Result<Response, PageError> {
     let mut form = Form::<SignIn>::new(context);
-    form.fill("/email", own_email(context).await.unwrap_or_default());
+    form.fill("/email", own_email(context).await);
     page(context, kept, form.view())
 }
 
-async fn own_email(context: &mut PageContext) -> Option<String> {
-    let call = context.as_user().await.ok()??;
-    Some(context.client().call(&call, GetOwnAccount).await.ok()?.email)
+async fn own_email(context: &mut PageContext) -> String {
+    super::lookup::account(context).await.map(|account| account.email).unwrap_or_default()
 }
 
 /// The second step, for users who have two-step verification.
@@ -115,12 +114,8 @@ pub(super) async fn code(mut context: PageContext, fields: Fields) -> Result<Res
         {
             Ok(signed_in) => return finish(&mut context, signed_in, next).await,
             Err(SignInError::Expired) => {
-                return restart(
-                    &mut context,
-                    next,
-                    text!(locale, "sign-in-restart"),
-                    text!(locale, "sign-in-restart-text"),
-                );
+                let text = text!(locale, "sign-in-restart-text");
+                return restart(&mut context, next, text!(locale, "sign-in-restart"), text);
             }
             Err(error) => form.reject("/code", explain(locale, error)?),
         }

@@ -8,7 +8,6 @@ use use_cases::accounts::{AccountError, NewAccount};
 use super::account::accounts;
 use super::error_page::{HOME, Link, MessagePage};
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
-use crate::parts::picture;
 
 #[derive(Serialize)]
 struct SignUpPage {
@@ -42,12 +41,6 @@ pub(super) async fn check_email(mut context: PageContext) -> Result<Response, Pa
         _ => return Err(PageError::NotFound),
     };
     let links = vec![HOME, Link { href: "/sign-in", label: "sign-in" }];
-    let page = MessagePage {
-        text,
-        links,
-        phone: None,
-        request_id: None,
-        picture: picture::of_city(77, 44.0, 50_000),
-    };
+    let page = MessagePage::after_sending(text, links);
     context.show(&text!(context.locale, "check-email"), &page)
 }

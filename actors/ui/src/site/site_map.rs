@@ -53,9 +53,9 @@ pub(super) async fn one_part(context: PageContext) -> Result<Response, PageError
     if part >= parts || parts > PARTS_MAX {
         return Err(PageError::NotFound);
     }
-    let found = context.find(&context.anonymous(), ListSiteMap { part, parts }).await?;
+    let listed = context.find(&context.anonymous(), ListSiteMap { part, parts }).await?;
     let public_url = &context.site.dependencies.public_url;
-    Ok(xml("urlset", "url", found.hotels.iter().map(|hotel| format!("{public_url}/hotels/{hotel}"))))
+    Ok(xml("urlset", "url", listed.hotels.iter().map(|hotel| format!("{public_url}/hotels/{hotel}"))))
 }
 
 /// Addresses consist of the public URL and ids.

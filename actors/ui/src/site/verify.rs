@@ -26,10 +26,8 @@ template!(VerifyPage, "site/verify.html");
 pub(super) fn open_link(context: &PageContext, token: &str, form: &mut FormState) -> Option<MailLink> {
     let link = visitor::mail_link::open(&context.site.dependencies.account_links, token);
     if link.is_none() {
-        form.fail(
-            text!(context.locale, "mail-link-incomplete"),
-            text!(context.locale, "mail-link-incomplete-text"),
-        );
+        let locale = context.locale;
+        form.fail(text!(locale, "mail-link-incomplete"), text!(locale, "mail-link-incomplete-text"));
     }
     link
 }
@@ -68,7 +66,7 @@ pub(super) async fn verify(mut context: PageContext, fields: Fields) -> Result<R
 #[handler]
 pub(super) async fn resend(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
-    let call = context.as_user().await?.ok_or_else(|| PageError::SignInRequired("/account".into()))?;
+    let call = super::account::signed_in(&mut context).await?;
     match context.attempt(&call, ResendVerification).await? {
         Ok(_) => context.flash("", text!(context.locale, "verify-sent")),
         Err(_) => context.flash("heed", text!(context.locale, "verify-already")),

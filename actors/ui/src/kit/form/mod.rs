@@ -24,15 +24,17 @@ use wording::Worded;
 
 pub(crate) use self::field::{Choice, FormView};
 pub(crate) use self::state::FormState;
-use super::{Fields, Locale, PageContext, PageError};
+use super::{Fields, Locale, PageContext, PageError, text};
 
 /// The parameters of an address are the same in all languages.
 const IN_LINKS: draft::Units = draft::Units { locale: Locale::DEFAULT, currency: Currency::EUR };
 
 /// A form for a `T`, or for some of its members. See [`FormState`] for its errors, its choices and its view.
+#[derive(derive_more::Deref)]
 pub(crate) struct Form<T> {
     /// As far as it could be read.
     pub value: T,
+    #[deref]
     state: FormState,
 }
 
@@ -97,7 +99,7 @@ impl<T: Record + Clone> Form<T> {
         M: Variant,
         <M::Contract as Contract>::Refusal: Worded,
     {
-        let result: Result<_, Failure<_>> = context.client().call(&self.keyed(context, call), command).await;
+        let result = context.client().call(&self.keyed(context, call), command).await;
         self.outcome(result)
     }
 
@@ -156,14 +158,6 @@ impl Fields {
     }
 }
 
-impl<T> std::ops::Deref for Form<T> {
-    type Target = FormState;
-
-    fn deref(&self) -> &FormState {
-        &self.state
-    }
-}
-
 impl<T> std::ops::DerefMut for Form<T> {
     fn deref_mut(&mut self) -> &mut FormState {
         &mut self.state
@@ -180,4 +174,10 @@ pub(crate) fn redirect_with_failure(
     let mut form = FormState::new(context, Vec::new(), None);
     form.fail(title, text);
     form.redirect(context, address).unwrap_or_else(|| context.redirect(address))
+}
+
+/// The same with the keys of two messages.
+pub(crate) fn retry_at(context: &mut PageContext, address: &str, title: &str, text: &str) -> poem::Response {
+    let locale = context.locale;
+    redirect_with_failure(context, address, &text!(locale, title), &text!(locale, text))
 }

@@ -97,11 +97,7 @@ pub(super) async fn edit(editor: Editor<'_>) -> Result<Outcome, PageError> {
         form.report(&faults);
         edit.input.hotel = hotel;
     });
-    let mut outcome = saved.await?;
-    if let Outcome::Shown(sheet) = &mut outcome {
-        sheet.warnings = warnings;
-    }
-    Ok(outcome)
+    Ok(saved.await?.with_warnings(warnings))
 }
 
 /// Whoever turns a feature on again has to acknowledge it again.

@@ -8,6 +8,7 @@ use input::{Input, Text};
 use super::{Editor, Outcome};
 use crate::kit::form::Choice;
 use crate::kit::{Form, Locale, PageError, text};
+use crate::parts::registration::countries;
 
 #[derive(Clone, Input)]
 struct Place {
@@ -34,11 +35,7 @@ pub(super) async fn edit(editor: Editor<'_>) -> Result<Outcome, PageError> {
     let members =
         ["address", "postcode", "city", "region", "in_country", "near", "position", "own_time_zone"];
     let warnings = warnings(editor.context.locale, &editor.input.hotel);
-    let mut outcome = submit(editor, "location", &members).await?;
-    if let Outcome::Shown(sheet) = &mut outcome {
-        sheet.warnings = warnings;
-    }
-    Ok(outcome)
+    Ok(submit(editor, "location", &members).await?.with_warnings(warnings))
 }
 
 /// The form for a new hotel, which goes on sale when it has prices.
@@ -62,12 +59,7 @@ async fn submit(editor: Editor<'_>, subject: &'static str, members: &[&str]) -> 
             (Some(hotel.country.clone()), Some(hotel.time_zone.clone()));
     }
     let mut form = Form::showing_only(editor.context, Place { hotel, ..place }, members);
-    // Countries that no longer exist have no name.
-    let named = |code| Some(Choice::new(code, language::country(locale, code)?));
-    let mut countries: Vec<_> =
-        gazetteer::countries().iter().filter_map(|country| named(country.code)).collect();
-    countries.sort_by_cached_key(|country| language::folded(&country.label));
-    form.offer("/in_country", countries);
+    form.offer("/in_country", countries(locale).into_iter().map(|(code, name)| Choice::new(code, name)));
     let saved = editor.submit(subject, form, |place, form, edit| {
         match place.or_stored(&edit.input.hotel).locate(is_new) {
             Ok(mut hotel) if is_new || hotel.country != edit.input.hotel.country => {
@@ -108,14 +100,14 @@ impl Place {
         let typed = pasted.filter(|typed| near.is_none() || *typed != (hotel.latitude, hotel.longitude));
         let centre = |city: CityRecord| (city.latitude, city.longitude);
         let known = known_city(&cities, &hotel.city, country, typed.or(near.map(centre)));
-        let found = typed.or(known.or(near).map(centre));
+        let point = typed.or(known.or(near).map(centre));
         // Not taken from the nearest city, which may be across a border: the country decides the currency.
         let country = country.or(known.map(|city| city.country));
         let usual = country.and_then(gazetteer::country).map(|country| country.currency.to_owned());
         let code = self.own_currency.or(usual);
         let currency =
             code.as_ref().and_then(|code| input::read::<Currency>(&code.to_uppercase().into()).ok());
-        let is_unplaced = found.is_none() && self.near.is_empty() && self.position.is_empty();
+        let is_unplaced = point.is_none() && self.near.is_empty() && self.position.is_empty();
         let lacks_currency = is_new && currency.is_none() && (code.is_some() || country.is_some());
         let checks = [
             (near.is_none() && !self.near.is_empty(), "/near", "settings-unknown-town"),
@@ -126,18 +118,18 @@ impl Place {
         ];
         let errors: Vec<_> =
             checks.into_iter().filter_map(|(fails, field, why)| fails.then_some((field, why))).collect();
-        let Some((found, country)) = found.zip(country).filter(|_| errors.is_empty()) else {
+        let Some((point, country)) = point.zip(country).filter(|_| errors.is_empty()) else {
             return Err(errors);
         };
-        let nearest = known.or_else(|| cities.nearest_in(country, found).map(|(city, _)| city));
+        let nearest = known.or_else(|| cities.nearest_in(country, point).map(|(city, _)| city));
         let zone = self.own_time_zone.or(nearest.map(|city| city.time_zone.to_owned()));
         // A text that selects a city may be its code, or be followed by its region.
         if let Some(city) = known.filter(|city| !cities.is_usual_name(city, &hotel.city)) {
             hotel.city = city.name.to_owned();
         }
-        let is_unmoved = found == (hotel.latitude, hotel.longitude);
+        let is_unmoved = point == (hotel.latitude, hotel.longitude);
         hotel.approximate_position = typed.is_none() || (hotel.approximate_position && is_unmoved);
-        (hotel.latitude, hotel.longitude) = found;
+        (hotel.latitude, hotel.longitude) = point;
         (hotel.country, hotel.time_zone) = (country.to_owned(), zone.unwrap_or_else(|| "UTC".to_owned()));
         hotel.email = Some(self.contact).filter(|email| !email.is_empty());
         if let Some(currency) = currency.filter(|_| is_new) {
@@ -220,15 +212,9 @@ fn position(typed: &str) -> Option<(f64, f64)> {
 
 /// The stored values that do not fit the coordinates, as sentences.
 fn warnings(locale: Locale, hotel: &Hotel) -> Vec<String> {
-    let city = &hotel.city;
-    let country = &hotel.country;
-    let time_zone = &hotel.time_zone;
-    let doubts = Cities::new().doubts(&Whereabouts {
-        city,
-        country,
-        position: (hotel.latitude, hotel.longitude),
-        time_zone,
-    });
+    let Hotel { city, country, time_zone, .. } = hotel;
+    let position = (hotel.latitude, hotel.longitude);
+    let doubts = Cities::new().doubts(&Whereabouts { city, country, position, time_zone });
     let sentence = |doubt: gazetteer::Doubt| match doubt.field {
         "country" => text!(locale, "settings-doubtful-country"),
         "time_zone" => text!(locale, "settings-doubtful-time-zone", zone = time_zone),

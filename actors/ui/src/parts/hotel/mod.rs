@@ -34,6 +34,16 @@ pub(crate) enum Outcome {
     Shown(Sheet),
 }
 
+impl Outcome {
+    /// Adds warnings to the form, if it is shown.
+    fn with_warnings(mut self, warnings: impl IntoIterator<Item = String>) -> Self {
+        if let Self::Shown(sheet) = &mut self {
+            sheet.warnings.extend(warnings);
+        }
+        self
+    }
+}
+
 /// A request that shows or saves one form for a hotel.
 pub(crate) struct Editor<'a> {
     pub context: &'a PageContext,
@@ -56,7 +66,9 @@ impl Editor<'_> {
         apply: impl FnOnce(T, &mut Form<T>, &mut Edit),
     ) -> Result<Outcome, PageError> {
         form.set_scope("settings");
-        let mut tax_change = None;
+        let shown = |form: &Form<T>, tax_change| {
+            Outcome::Shown(Sheet { subject, form: form.view(), warnings: Vec::new(), tax_change })
+        };
         let unread = form.snapshot();
         let is_read = form.submitted(self.context, self.fields)?.is_some();
         if (is_read || !form.is_valid()) && form.is_based_on(&unread) {
@@ -75,27 +87,20 @@ impl Editor<'_> {
             }
             let names: Vec<_> = edit.input.room_types.iter().map(rate_plans::names).collect();
             if form.is_valid() {
-                let saved =
-                    match taxes::to_review(self.context, self.call, self.fields, self.stored, &edit).await {
-                        Ok(None) => {
-                            hotels::save(self.context.client(), self.call, self.stored, edit).await.map(Some)
-                        }
-                        Ok(change) => {
-                            tax_change = change;
-                            Ok(None)
-                        }
-                        Err(rejected) => Err(rejected),
-                    };
+                let review = taxes::to_review(self.context, self.call, self.fields, self.stored, &edit).await;
+                let saved = match review {
+                    Ok(None) => hotels::save(self.context.client(), self.call, self.stored, edit).await,
+                    Ok(tax_change) => return Ok(shown(&form, tax_change)),
+                    Err(rejected) => Err(rejected),
+                };
                 match saved {
-                    Ok(Some(saved)) => return Ok(Outcome::Saved(Box::new(saved))),
-                    Ok(None) => {}
-                    Err(Rejected::Invalid(faults)) => {
-                        rate_plans::report(&mut form, self.context.locale, &faults, &names);
-                    }
+                    Ok(saved) => return Ok(Outcome::Saved(Box::new(saved))),
+
+                    Err(Rejected::Invalid(faults)) => rate_plans::report(&mut form, locale, &faults, &names),
                     Err(Rejected::Failed(failure)) => drop(form.outcome::<(), _>(Err(failure))?),
                 }
             }
         }
-        Ok(Outcome::Shown(Sheet { subject, form: form.view(), warnings: Vec::new(), tax_change }))
+        Ok(shown(&form, None))
     }
 }

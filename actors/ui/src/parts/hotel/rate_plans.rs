@@ -124,23 +124,16 @@ pub(crate) fn list(hotel: &Hotel, locale: Locale) -> Vec<Listed> {
                 known.plans.push(ids);
             }
             None => {
-                let id = plan.id.to_string();
-                let cancellation = plan.cancellation_policy;
-                let payment = plan.payment_terms;
-                let name = plan.name;
-                let is_private = plan.is_private;
-                listed.push((
-                    key,
-                    Listed {
-                        id,
-                        name,
-                        cancellation,
-                        payment,
-                        is_private,
-                        prices: vec![price],
-                        plans: vec![ids],
-                    },
-                ));
+                let new = Listed {
+                    id: plan.id.to_string(),
+                    name: plan.name,
+                    cancellation: plan.cancellation_policy,
+                    payment: plan.payment_terms,
+                    is_private: plan.is_private,
+                    prices: vec![price],
+                    plans: vec![ids],
+                };
+                listed.push((key, new));
             }
         }
     }
@@ -157,11 +150,9 @@ pub(crate) async fn edit(mut editor: Editor<'_>, id: Option<RatePlanId>) -> Resu
         Some(id) => on_sale(input).find(|(_, one)| one.plan.id == id).ok_or(PageError::NotFound)?.1.clone(),
         None => {
             let mut new = RatePlanInput::blank();
-            new.plan.name = if on_sale(input).count() == 0 {
-                text!(locale, "settings-first-rate-plan")
-            } else {
-                String::new()
-            };
+            if on_sale(input).count() == 0 {
+                new.plan.name = text!(locale, "settings-first-rate-plan");
+            }
             new.plan.cancellation_policy = hotel.cancellation_policies.first().map(|one| one.name.clone());
             new.plan.payment_terms = hotel.payment_terms.first().map(|one| one.name.clone());
             new
@@ -180,7 +171,7 @@ pub(crate) async fn edit(mut editor: Editor<'_>, id: Option<RatePlanId>) -> Resu
         // With other terms, it has a form of its own.
         namesake
             .is_none_or(|one| own.contains(&one.plan.id))
-            .then(|| Prices::of(hotel, room, namesake, id.is_none()))
+            .then(|| Prices::new(hotel, room, namesake, id.is_none()))
     });
     let value = RatePlanForm { prices: prices.collect(), shared: first.clone() };
     let mut form = Form::showing_only(editor.context, value, &[&SHARED[..], &["prices"]].concat());
@@ -188,10 +179,8 @@ pub(crate) async fn edit(mut editor: Editor<'_>, id: Option<RatePlanId>) -> Resu
     form.offer("/cancellation_policy", hotel.cancellation_policies.iter().map(|one| same(&one.name)));
     form.offer("/payment_terms_name", hotel.payment_terms.iter().map(|one| same(&one.name)));
     let bases: BTreeSet<_> = on_sale(input).map(|(_, one)| &one.plan.name).collect();
-    form.offer(
-        "/derived_from/rate_plan_name",
-        bases.into_iter().filter(|name| **name != first.plan.name).map(same),
-    );
+    let bases = bases.into_iter().filter(|name| **name != first.plan.name);
+    form.offer("/derived_from/rate_plan_name", bases.map(same));
     let fields = &with_present_seasons(editor.fields, hotel);
     let editor = Editor { fields, ..editor };
     let saved = editor.submit("rate-plan", form, |RatePlanForm { shared, prices }, form, edit| {
@@ -243,7 +232,7 @@ fn season_names(hotel: &Hotel) -> Vec<String> {
 }
 
 impl Prices {
-    fn of(
+    fn new(
         hotel: &Hotel,
         RoomTypeInput { room_type, .. }: &RoomTypeInput,
         stored: Option<&RatePlanInput>,

@@ -63,13 +63,9 @@ pub(crate) async fn edit(mut editor: Editor<'_>, subject: &str) -> Result<Outcom
     };
     let saved = editor.submit(subject, form, |hotel, form, edit| {
         let old = std::mem::replace(&mut edit.input.hotel, hotel);
-        follow_names(&mut edit.input, &old, form, locale);
+        apply_new_names(&mut edit.input, &old, form, locale);
     });
-    let mut outcome = saved.await?;
-    if let Outcome::Shown(sheet) = &mut outcome {
-        sheet.warnings.extend(warning);
-    }
-    Ok(outcome)
+    Ok(saved.await?.with_warnings(warning))
 }
 
 /// Gives the terms that rate plans on sale spell out, as after an import, a name in the hotel's lists.
@@ -97,10 +93,8 @@ pub(super) fn name_terms(input: &mut HotelInput, locale: Locale) {
         if let Some(payment) = input.payment.take() {
             let known = terms.iter().find(|known| known.payment == payment).map(|known| known.name.clone());
             input.plan.payment_terms = known.or_else(|| {
-                let due = text!(
-                    locale,
-                    &format!("settings-choice-payment-due-{}", payment.due.as_str().replace('_', "-"))
-                );
+                let key = format!("settings-choice-payment-due-{}", payment.due.as_str().replace('_', "-"));
+                let due = text!(locale, &key);
                 let name = unused(&due, terms.iter().map(|known| &known.name).collect());
                 terms.push(NamedPaymentTerms { name: name.clone(), payment });
                 Some(name)
@@ -110,7 +104,7 @@ pub(super) fn name_terms(input: &mut HotelInput, locale: Locale) {
 }
 
 /// Rate plans keep their seasons and terms under new names, and lose the prices of seasons that were removed.
-fn follow_names(input: &mut HotelInput, old: &Hotel, form: &mut Form<Hotel>, locale: Locale) {
+fn apply_new_names(input: &mut HotelInput, old: &Hotel, form: &mut Form<Hotel>, locale: Locale) {
     let names = |hotel: &Hotel| -> [Vec<String>; 3] {
         [
             hotel.seasons.iter().map(|one| one.name.clone()).collect(),
@@ -121,7 +115,7 @@ fn follow_names(input: &mut HotelInput, old: &Hotel, form: &mut Form<Hotel>, loc
     let old = names(old);
     let new = names(&input.hotel);
     let origins = ["/seasons", "/cancellation_policies", "/payment_terms"].map(|list| form.origins(list));
-    let follow = |list: usize, name: &mut Option<String>| {
+    let rename = |list: usize, name: &mut Option<String>| {
         let rows = origins[list].iter().zip(&new[list]);
         let renamed = rows
             .filter(|(origin, _)| origin.and_then(|at| old[list].get(at)) == name.as_ref() && name.is_some());
@@ -130,11 +124,11 @@ fn follow_names(input: &mut HotelInput, old: &Hotel, form: &mut Form<Hotel>, loc
         *name = own.or(name.take());
     };
     for input in input.rate_plans() {
-        follow(1, &mut input.plan.cancellation_policy);
-        follow(2, &mut input.plan.payment_terms);
+        rename(1, &mut input.plan.cancellation_policy);
+        rename(2, &mut input.plan.payment_terms);
         let mut amounts = BTreeMap::new();
         input.plan.rules.seasonal_amounts.retain_mut(|price| {
-            follow(0, &mut price.season);
+            rename(0, &mut price.season);
             let Some(name) = &price.season else { return true };
             let Some(row) = new[0].iter().rposition(|season| season == name) else { return false };
             // Two seasons that get one name become one, which has one price.

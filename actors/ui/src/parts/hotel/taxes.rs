@@ -94,18 +94,12 @@ pub(super) async fn edit(editor: Editor<'_>) -> Result<Outcome, PageError> {
         }
         edit.input.hotel = hotel;
     });
-    let mut outcome = saved.await?;
-    if let Some(progress) = progress.filter(|progress| progress.remaining > 0)
-        && let Outcome::Shown(sheet) = &mut outcome
-    {
-        let (changed, remaining) = (progress.changed, progress.remaining);
-        sheet.warnings.push(text!(locale, "settings-tax-progress", changed = changed, remaining = remaining));
-    }
-    if is_suggested && let Outcome::Shown(sheet) = &mut outcome {
-        sheet.warnings.push(text!(locale, "settings-taxes-suggested"));
-        sheet.warnings.extend(is_german.then(|| text!(locale, "settings-taxes-german-drinks")));
-    }
-    Ok(outcome)
+    let progress = progress.filter(|progress| progress.remaining > 0).map(|progress| {
+        text!(locale, "settings-tax-progress", changed = progress.changed, remaining = progress.remaining)
+    });
+    let suggested = is_suggested.then(|| text!(locale, "settings-taxes-suggested"));
+    let drinks = (is_suggested && is_german).then(|| text!(locale, "settings-taxes-german-drinks"));
+    Ok(saved.await?.with_warnings([progress, suggested, drinks].into_iter().flatten()))
 }
 
 /// `list` is `extras` or `articles`.
@@ -155,6 +149,5 @@ fn usual_for_items(hotel: &Hotel) -> Option<&TaxRule> {
 fn extra_without_its_tax(hotel: &Hotel) -> Option<String> {
     let is_listed =
         |own: &ExtraTax| hotel.taxes.iter().any(|tax| tax.id == own.id && tax.kind != TaxKind::Tourist);
-    let found = hotel.postable_items().find(|extra| !extra.tax.as_ref().is_none_or(is_listed));
-    found.map(|extra| extra.name)
+    hotel.postable_items().find(|extra| !extra.tax.as_ref().is_none_or(is_listed)).map(|extra| extra.name)
 }

@@ -245,10 +245,6 @@ fn rejection_text(locale: Locale, rejection: &Rejection) -> String {
         Reason::Busy => "setup-busy",
         Reason::Failed => "setup-failed",
     };
-    text!(
-        locale,
-        key,
-        field = rejection.field.as_deref().unwrap_or_default(),
-        detail = rejection.detail.as_str()
-    )
+    let field = rejection.field.as_deref().unwrap_or_default();
+    text!(locale, key, field = field, detail = &rejection.detail)
 }
