@@ -48,10 +48,8 @@ pub(crate) fn assets() -> (Assets, AssetUrls) {
             Some(("css", _)) => sheets.push(String::from_utf8_lossy(&file.data).into_owned()),
             Some((application @ ("operate" | "desk"), base)) => {
                 let extension = if base.ends_with(".css") { "css" } else { "js" };
-                bundles
-                    .entry(format!("{application}.{extension}"))
-                    .or_default()
-                    .extend_from_slice(&file.data);
+                let bundle = bundles.entry(format!("{application}.{extension}")).or_default();
+                bundle.extend_from_slice(&file.data);
             }
             Some(("js", "htmx.min.js")) => {
                 // The variables of a module are not global.

@@ -52,15 +52,15 @@ pub(super) fn distance(locale: Locale, metres: u32, city: &str) -> String {
 }
 
 /// Amenities by popularity. Unknown amenities come last.
-pub(super) fn by_popularity(amenities: &[String]) -> Vec<&str> {
+pub(super) fn amenities(locale: Locale, keys: &[String]) -> impl Iterator<Item = Fact> {
     let rank = |key: &str| AMENITIES.iter().position(|(known, ..)| *known == key).unwrap_or(AMENITIES.len());
-    let mut sorted: Vec<_> = amenities.iter().map(String::as_str).collect();
+    let mut sorted: Vec<_> = keys.iter().collect();
     sorted.sort_by_key(|key| rank(key));
-    sorted
+    sorted.into_iter().map(move |key| amenity(locale, key))
 }
 
 /// An amenity with its label and icon. The label of an unknown amenity is derived from its key.
-pub(super) fn amenity(locale: Locale, key: &str) -> Fact {
+fn amenity(locale: Locale, key: &str) -> Fact {
     let normalized = key.to_lowercase().replace([' ', '_'], "-");
     let known = AMENITIES.iter().find(|(known, _)| *known == normalized);
     match known {

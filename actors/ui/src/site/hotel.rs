@@ -11,7 +11,7 @@ use input::{Input, Text};
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::facts::{Fact, Rating, amenity, by_popularity, distance, per_night, rating};
+use super::facts::{Fact, Rating, amenities, distance, per_night, rating};
 use super::hotel_policies::{Policy, policies};
 use super::hotel_reviews::{self, Reviews};
 use super::price_calendar::{self, PriceCalendar};
@@ -204,10 +204,7 @@ pub(super) async fn page(
             picture: hotel.picture(context.now, true),
             photos: photos(profile, &uploads),
             paragraphs: paragraphs(hotel.text(&profile.description)),
-            amenities: by_popularity(&profile.amenities)
-                .into_iter()
-                .map(|key| amenity(locale, key))
-                .collect(),
+            amenities: amenities(locale, &profile.amenities).collect(),
             policies: policies(locale, &hotel, context.site.has_bank(), now),
         },
         // Its prices and free nights are not those of a block.

@@ -3,7 +3,7 @@
 use domain::{Bed, RoomType};
 use serde::Serialize;
 
-use super::facts::{amenity, by_popularity};
+use super::facts::amenities;
 use crate::kit::{Locale, text};
 use crate::parts::picture::{self, Photo, is_shown};
 use crate::parts::prose::paragraphs;
@@ -29,13 +29,12 @@ impl<'a> RoomDetails<'a> {
             .filter(|kind| details.count(*kind) > 0)
             .map(|kind| beds(locale, kind, details.count(kind)));
         let size = details.size_m2.map(|size| text!(locale, "room-size", size = u32::from(size)));
-        let amenities = by_popularity(&details.amenities).into_iter().map(|key| amenity(locale, key).label);
         let photos = details.photos.iter().filter(|photo| is_shown(photo));
         let photos =
             photos.map(|address| Photo::described(address, picture::CARD, uploads, hotel.text(&room.name)));
         Self {
             facts: size.into_iter().chain(beds).collect(),
-            amenities: amenities.collect(),
+            amenities: amenities(locale, &details.amenities).map(|fact| fact.label).collect(),
             paragraphs: paragraphs(hotel.text(&details.description)),
             lang: hotel.language_of(&details.description),
             photos: photos.collect(),

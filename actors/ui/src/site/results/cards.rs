@@ -8,7 +8,7 @@ use crate::kit::{PageContext, format};
 use crate::parts::party::taxes_at_hotel;
 use crate::parts::picture::{self, Picture, PictureSource};
 use crate::site::destinations;
-use crate::site::facts::{Fact, Rating, amenity, by_popularity, per_night, rating};
+use crate::site::facts::{Fact, Rating, amenities, per_night, rating};
 use crate::site::search::SearchForm;
 
 #[derive(Serialize)]
@@ -61,7 +61,7 @@ pub(super) fn card(context: &PageContext, search: &SearchForm, city: &City, hote
     }
     // Beside the meals of the rate, the hotel's breakfast would read as a part of the price.
     let has_meal_plan = hotel.offer.as_ref().is_some_and(|offer| offer.meal_plan.is_some());
-    let amenities = by_popularity(&hotel.amenities).into_iter().map(|key| amenity(locale, key));
+    let amenities = amenities(locale, &hotel.amenities);
     facts.extend(amenities.filter(|fact| !has_meal_plan || fact.icon != "breakfast").take(4));
     let free_until = hotel.offer.as_ref().and_then(|offer| offer.free_cancellation_until);
     Card {
