@@ -27,18 +27,22 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     let opened = lookup::booking(&mut context, &fields).await?;
     let href = opened.href();
     let locale = context.locale;
+    let mut form = Form::<InvoiceAddress>::new(&context);
+    let address = form.submitted(&context, &fields)?;
+    let saved = text!(locale, "booking-invoice-address-saved");
+    // The first post closes the page, and a second one gets the same answer.
+    if address.is_some() && address == opened.reservation.booker.details.invoice {
+        return Ok(context.redirect_with(&href, "", saved));
+    }
     if !is_open(&opened.reservation) {
         return Ok(context.redirect(&href));
     }
     lookup::hotel(&mut context, opened.reservation.hotel).await?;
-    let mut form = Form::<InvoiceAddress>::new(&context);
-    if let Some(address) = form.submitted(&context, &fields)? {
-        let invoice = Some(Some(address));
-        let details = DetailsChange { invoice, ..DetailsChange::default() };
+    if address.is_some() {
+        let details = DetailsChange { invoice: Some(address), ..DetailsChange::default() };
         let update = UpdateReservation { details, ..UpdateReservation::new(opened.reservation.id) };
         if form.send(&context, &opened.call, update).await?.is_some() {
-            context.flash("", text!(locale, "booking-invoice-address-saved"));
-            return Ok(context.redirect(&href));
+            return Ok(context.redirect_with(&href, "", saved));
         }
     }
     context.show_form(&text!(locale, "booking-invoice-address"), &AddressPage { href, form: form.view() })
