@@ -314,7 +314,6 @@ async fn page(
         form.once =
             format!("once_{:032x}_{}", protocol::codec::hash128(&[sealed.as_bytes()]), earlier.count());
     }
-
     let mut payment = Schedule::at_checkout(quote, profile).form(&profile.name, locale, now);
     payment.transfer.take_if(|_| !context.site.delivers_codes());
     let view = CheckoutPage {

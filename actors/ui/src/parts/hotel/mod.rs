@@ -95,7 +95,6 @@ impl Editor<'_> {
                 };
                 match saved {
                     Ok(saved) => return Ok(Outcome::Saved(Box::new(saved))),
-
                     Err(Rejected::Invalid(faults)) => rate_plans::report(&mut form, locale, &faults, &names),
                     Err(Rejected::Failed(failure)) => drop(form.outcome::<(), _>(Err(failure))?),
                 }
