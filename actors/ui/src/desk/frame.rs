@@ -1,5 +1,8 @@
 //! The context of all front desk pages: the hotel, the signed-in user's call, and the navigation.
 
+pub(super) mod links;
+pub(super) mod period;
+
 use contracts::reservations::{
     DeskHotel, FeaturesInUse, GetDeskHotel, GetRooms, ListRooms, ManagedHotel, Reservation, Room,
     RoomSelection, RoomStatus,
@@ -8,11 +11,14 @@ use contracts::{HotelRole, scope};
 use domain::{Date, Hotel, HotelId, RoomId, RoomTypeId};
 use group::Call;
 use poem::Response;
+use protocol::{Contract, Variant};
 use serde::Serialize;
+use wording::Worded;
 
 use super::menus::{self, BarMenu, SettingsMenu};
+use super::outcome;
 use crate::kit::format::business_date;
-use crate::kit::{PageContext, PageError, View};
+use crate::kit::{PageContext, PageError, View, text};
 use crate::parts::hotel_time;
 use crate::parts::readiness::{Readiness, SalesObstacle};
 
@@ -145,13 +151,29 @@ impl Desk {
     /// The room that an address or a form names, if it exists.
     pub async fn room(&self, context: &PageContext, id: Option<RoomId>) -> Result<Option<Room>, PageError> {
         let Some(id) = id else { return Ok(None) };
-        let mut found = context.client().call(&self.call, GetRooms::new(self.hotel.id, [id])).await?;
-        Ok(found.rooms.pop().map(|status| status.room))
+        let mut selection = context.client().call(&self.call, GetRooms::new(self.hotel.id, [id])).await?;
+        Ok(selection.rooms.pop().map(|status| status.room))
     }
 
     /// The name of a room type.
     pub fn room_type_name(&self, id: RoomTypeId) -> &str {
         self.hotel.room_types.iter().find(|one| one.id == id).map_or("", |one| &one.name)
+    }
+
+    /// Answers a button: sends its command, and redirects to `back`, which shows the message `done` or the refusal.
+    pub async fn act<M>(
+        &self,
+        context: &mut PageContext,
+        command: M,
+        done: &str,
+        back: &str,
+    ) -> Result<Response, PageError>
+    where
+        M: Variant,
+        <M::Contract as Contract>::Refusal: Worded,
+    {
+        let result = context.client().call(&self.call, command).await.map(|_| text!(context.locale, done));
+        outcome::redirect(context, result, back)
     }
 
     /// A page of this hotel.
@@ -177,11 +199,12 @@ impl Desk {
             verdict: readiness.verdict(),
             obstacles: readiness.obstacles,
             here,
-            menus: menus::of_bar(self),
-            settings: menus::of_settings(here, context.site.has_bank()),
+            menus: menus::bar(self),
+            settings: menus::settings(here, context.site.has_bank()),
             is_only_hotel: context.is_only_hotel(self.hotel.id),
             name: &self.hotel.name,
             href: self.href(""),
+            time_zone: &self.hotel.time_zone,
             section,
             has_others: self.has_others,
             active: self.hotel.active,
@@ -213,6 +236,7 @@ impl<V: View> View for Framed<'_, V> {
 struct DeskFrame<'a> {
     name: &'a str,
     href: String,
+    time_zone: &'a str,
     section: Section,
     /// The entry in the menu of the settings.
     here: &'a str,

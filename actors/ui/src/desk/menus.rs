@@ -50,7 +50,7 @@ struct BarEntry {
 }
 
 /// The menus of staff who work with bookings.
-pub(super) fn of_bar(desk: &Desk) -> Vec<BarMenu> {
+pub(super) fn bar(desk: &Desk) -> Vec<BarMenu> {
     let Desk { hotel, uses, role, .. } = desk;
     let entry = |section, label, key, is_used| BarEntry { section, label, key, is_used };
     let mut lists = vec![
@@ -112,7 +112,7 @@ struct SettingsLink {
 }
 
 /// `here` is the [`subject`] of the current page.
-pub(super) fn of_settings(here: &str, has_bank: bool) -> SettingsMenu {
+pub(super) fn settings(here: &str, has_bank: bool) -> SettingsMenu {
     let mut menu = SettingsMenu::default();
     for (label, paths) in SETTINGS {
         let is_current = paths.iter().any(|path| subject(path) == here);
