@@ -3,8 +3,7 @@
 use std::collections::BTreeSet;
 
 use contracts::reservations::{
-    BookingNumber, CashDay, CashEntry, CashEntryCreate, CashKind, CashOfPerson, GetCashDay, Origin,
-    PaymentFigures, PaymentKind, ReverseCashEntry,
+    CashDay, CashEntry, CashEntryCreate, CashKind, GetCashDay, PaymentFigures, PaymentKind, ReverseCashEntry,
 };
 use contracts::scope;
 use contracts::users::GetStaffNames;
@@ -13,10 +12,10 @@ use input::{Input, Int};
 use poem::{Response, handler};
 use serde::Serialize;
 
+use super::frame::links::Link;
 use super::frame::{Desk, Section};
-use super::words;
 use crate::kit::form::Choice;
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
+use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, format, template, text};
 
 /// The entries of a page.
 const ROWS_MAX: usize = 500;
@@ -37,20 +36,17 @@ struct Chosen {
 
 #[derive(Serialize)]
 struct CashPage {
-    day: String,
-    /// The dates of this page and of its neighbours, for links.
-    date: String,
-    before: String,
-    later: Option<String>,
-    opening: String,
-    closing: String,
-    is_negative: bool,
+    /// Without its entries, which are the `rows`.
+    day: CashDay,
+    /// The dates of its neighbours, for links.
+    before: Date,
+    later: Option<Date>,
     /// On the open day.
     form: Option<FormView>,
     /// For each method its name, the payments, the refunds and their difference. The last row has the totals.
-    takings: Vec<[String; 4]>,
-    /// For each person the name, the payments, the refunds, the payouts and the differences of counts.
-    people: Vec<[String; 5]>,
+    takings: Vec<(String, [i64; 3])>,
+    /// The name of each of the day's `people`.
+    names: Vec<String>,
     rows: Vec<EntryRow>,
     next: Option<u32>,
 }
@@ -59,15 +55,12 @@ template!(CashPage, "desk/cash.html");
 
 #[derive(Serialize)]
 struct EntryRow {
-    number: u32,
+    entry: CashEntry,
     time: String,
     kind: String,
-    /// The address and the name of its booking or company.
-    link: Option<(String, String)>,
+    link: Option<Link>,
     notes: Vec<String>,
     by: String,
-    amount: String,
-    balance: String,
     is_reversible: bool,
 }
 
@@ -79,7 +72,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let mut form = Form::<CashEntryCreate>::new(&context);
     let kinds =
         CashKind::BY_HAND.into_iter().filter(|kind| desk.hotel.takes_cash() || *kind != CashKind::CashIn);
-    form.offer("/kind", kinds.map(|kind| Choice::new(kind.as_str(), kind_name(&context, kind))));
+    form.offer("/kind", kinds.map(|kind| Choice::new(kind.as_str(), kind_name(locale, kind))));
     if let Some(new) = form.submitted(&context, &fields)? {
         let command = new.command(hotel);
         let kind = command.kind;
@@ -110,7 +103,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
             None => text!(locale, "desk-cash-nobody"),
         }
     };
-    let page = view(&context, &desk, &day, form.view(), &name);
+    let page = view(locale, &desk, day, form.view(), &name);
     desk.show(&mut context, Section::Cash, &text!(locale, "desk-cash-book"), &page)
 }
 
@@ -118,25 +111,19 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
 pub(super) async fn reverse(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::BILLING_WRITE).await?;
     let Chosen { entry } = Form::of_button(&context, &fields)?;
-    let (tone, message) =
-        match context.attempt(&desk.call, ReverseCashEntry { hotel: desk.hotel.id, entry }).await? {
-            Ok(_) => ("", text!(context.locale, "desk-cash-reversed")),
-            Err(refusal) => ("failed", words::refusal(&context, &refusal)),
-        };
-    Ok(context.redirect_with(&desk.href("/cash"), tone, message))
+    let command = ReverseCashEntry { hotel: desk.hotel.id, entry };
+    desk.act(&mut context, command, "desk-cash-reversed", &desk.href("/cash")).await
 }
 
 fn view(
-    context: &PageContext,
+    locale: Locale,
     desk: &Desk,
-    day: &CashDay,
+    mut day: CashDay,
     form: FormView,
     name: &dyn Fn(Option<&str>) -> String,
 ) -> CashPage {
-    let locale = context.locale;
-    let amount = |minor: i64| format::amount(locale, minor, day.currency);
     let sums = |label: String, received: i64, refunded: i64| {
-        [label, amount(received), amount(refunded), amount(received.saturating_sub(refunded))]
+        (label, [received, refunded, received.saturating_sub(refunded)])
     };
     let method = |one: &PaymentFigures| {
         let label = match one.method {
@@ -146,32 +133,25 @@ fn view(
         };
         sums(label, one.received, one.refunded)
     };
-    let total = |of: fn(&PaymentFigures) -> i64| day.takings.iter().map(of).fold(0, i64::saturating_add);
+    let total =
+        |figure: fn(&PaymentFigures) -> i64| day.takings.iter().map(figure).fold(0, i64::saturating_add);
     let totals = sums(text!(locale, "desk-total"), total(|one| one.received), total(|one| one.refunded));
-    let person = |one: &CashOfPerson| {
-        let [received, refunded, paid_out, difference] =
-            [one.received, one.refunded, one.paid_out, one.difference].map(amount);
-        [name(one.by.as_deref()), received, refunded, paid_out, difference]
-    };
-    let entries = &day.entries[..day.entries.len().min(ROWS_MAX)];
+    let mut entries = std::mem::take(&mut day.entries);
+    let next = (entries.len() > ROWS_MAX).then(|| entries[ROWS_MAX - 1].number);
+    entries.truncate(ROWS_MAX);
     CashPage {
-        day: format::day(locale, day.date),
-        date: day.date.to_string(),
-        before: day.date.plus_days(-1).to_string(),
-        later: (day.date < day.open_day).then(|| day.date.plus_days(1).to_string()),
-        opening: amount(day.opening),
-        closing: amount(day.closing),
-        is_negative: day.closing < 0,
+        before: day.date.plus_days(-1),
+        later: (day.date < day.open_day).then(|| day.date.plus_days(1)),
         form: (day.date == day.open_day).then_some(form),
         takings: day.takings.iter().map(method).chain([totals]).collect(),
-        people: day.people.iter().map(person).collect(),
-        rows: entries.iter().map(|entry| row(context, desk, entry, name(entry.by.as_deref()))).collect(),
-        next: entries.last().filter(|_| day.entries.len() > ROWS_MAX).map(|last| last.number),
+        names: day.people.iter().map(|one| name(one.by.as_deref())).collect(),
+        rows: entries.into_iter().map(|entry| row(locale, desk, name(entry.by.as_deref()), entry)).collect(),
+        next,
+        day,
     }
 }
 
-fn row(context: &PageContext, desk: &Desk, entry: &CashEntry, by: String) -> EntryRow {
-    let locale = context.locale;
+fn row(locale: Locale, desk: &Desk, by: String, entry: CashEntry) -> EntryRow {
     let amount = |minor: i64| format::amount(locale, minor, entry.currency);
     let notes = [
         entry.reason.clone(),
@@ -181,31 +161,17 @@ fn row(context: &PageContext, desk: &Desk, entry: &CashEntry, by: String) -> Ent
     ];
     let (hour, minute) = format::local_time(entry.at, &desk.hotel.time_zone);
     EntryRow {
-        number: entry.number,
         time: format!("{hour:02}:{minute:02}"),
-        kind: kind_name(context, entry.kind),
-        link: match entry.origin {
-            Some(Origin::Reservation(id)) => {
-                Some((desk.href(&format!("/bookings/{id}")), BookingNumber::from(id).to_string()))
-            }
-            Some(Origin::CompanyPayment(id, _)) => {
-                Some((desk.href(&format!("/companies/{id}")), text!(locale, "desk-company")))
-            }
-            Some(Origin::Sale(number)) => Some((
-                desk.href(&format!("/sales/{number}")),
-                text!(locale, "desk-sale-with-number", number = number.to_string()),
-            )),
-            _ => None,
-        },
+        kind: kind_name(locale, entry.kind),
+        link: entry.origin.and_then(|origin| Link::to_origin(locale, desk, origin)),
         notes: notes.into_iter().flatten().collect(),
         by,
-        amount: amount(entry.amount),
-        balance: amount(entry.balance),
         is_reversible: entry.is_reversible(),
+        entry,
     }
 }
 
-fn kind_name(context: &PageContext, kind: CashKind) -> String {
+fn kind_name(locale: Locale, kind: CashKind) -> String {
     let key = match kind {
         CashKind::CashIn => "desk-cash-in",
         CashKind::CashOut => "desk-cash-out",
@@ -216,5 +182,5 @@ fn kind_name(context: &PageContext, kind: CashKind) -> String {
         CashKind::Payment => "desk-cash-payment",
         CashKind::Refund => "desk-cash-refund",
     };
-    text!(context.locale, key)
+    text!(locale, key)
 }

@@ -11,7 +11,7 @@ use contracts::reservations::{
     UpdateCompany,
 };
 use contracts::scope;
-use domain::{CompanyId, Currency, ReservationId};
+use domain::{CompanyId, Currency, Date, Money, ReservationId};
 use input::{Input, Int, Text};
 use language::Language;
 use poem::{Response, handler};
@@ -20,7 +20,7 @@ use serde::Serialize;
 use super::frame::{Desk, Section};
 use super::words;
 use crate::kit::form::Choice;
-use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, escape, format, template, text};
+use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, escape, template, text};
 use crate::parts::registration::countries;
 
 /// The companies on one page.
@@ -36,25 +36,22 @@ struct Search {
 }
 
 #[derive(Serialize)]
-struct CompaniesPage {
+struct CompaniesPage<'a> {
     form: FormView,
-    rows: Vec<CompanyRow>,
+    rows: Vec<CompanyRow<'a>>,
     /// The query of the next page.
     next: Option<String>,
     is_empty: bool,
 }
 
-template!(CompaniesPage, "desk/companies/list.html");
+template!(CompaniesPage<'_>, "desk/companies/list.html");
 
 #[derive(Serialize)]
-struct CompanyRow {
+struct CompanyRow<'a> {
     href: String,
-    name: String,
+    details: &'a CompanyDetails,
     kind: String,
-    city: String,
-    code: Option<String>,
-    is_active: bool,
-    balance: Option<String>,
+    balance: Option<Money>,
     is_overdue: bool,
 }
 
@@ -72,21 +69,18 @@ pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Res
     let all = all?;
     let open = open?;
     let wanted = gazetteer::normalize(&search.name);
-    let row = |Company { id, details, .. }: &Company| {
+    let matching = all.iter().filter(|company| gazetteer::normalize(&company.details.name).contains(&wanted));
+    let rows = matching.skip(search.skip.into()).take(PAGE + 1).map(|Company { id, details, .. }| {
         let ages = open.companies.iter().find(|(company, _)| company.id == *id).map(|(_, ages)| *ages);
         CompanyRow {
             href: href(&desk, *id),
-            name: details.name.clone(),
+            details,
             kind: kind(locale, details.kind),
-            city: details.city.clone(),
-            code: details.code.clone(),
-            is_active: details.active,
-            balance: ages.map(|ages| format::amount(locale, ages.balance(), open.currency)),
+            balance: ages.map(|ages| Money::new(ages.balance(), open.currency)),
             is_overdue: ages.is_some_and(|ages| ages.open[1..].iter().any(|amount| *amount > 0)),
         }
-    };
-    let found = all.iter().filter(|company| gazetteer::normalize(&company.details.name).contains(&wanted));
-    let mut rows: Vec<_> = found.skip(search.skip.into()).take(PAGE + 1).map(row).collect();
+    });
+    let mut rows: Vec<_> = rows.collect();
     let next = (rows.len() > PAGE)
         .then(|| format!("?name={}&skip={}", escape(&search.name), usize::from(search.skip) + PAGE));
     rows.truncate(PAGE);
@@ -97,10 +91,10 @@ pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Res
 #[derive(Serialize)]
 struct ReceivablesPage {
     /// The address, the name and the [`ages`] of each company.
-    rows: Vec<(String, String, Vec<String>)>,
-    total: Vec<String>,
+    rows: Vec<(String, String, Vec<Money>)>,
+    total: Vec<Money>,
     headings: Vec<String>,
-    today: String,
+    today: Date,
 }
 
 template!(ReceivablesPage, "desk/companies/receivables.html");
@@ -111,13 +105,13 @@ pub(super) async fn receivables(mut context: PageContext) -> Result<Response, Pa
     let open = context.find(&desk.call, GetReceivables { hotel: desk.hotel.id }).await?;
     let locale = context.locale;
     let row = |(company, own): &(Company, Ages)| {
-        (href(&desk, company.id), company.details.name.clone(), ages(locale, *own, open.currency))
+        (href(&desk, company.id), company.details.name.clone(), ages(*own, open.currency))
     };
     let page = ReceivablesPage {
         rows: open.companies.iter().map(row).collect(),
-        total: ages(locale, open.total, open.currency),
+        total: ages(open.total, open.currency),
         headings: age_headings(locale),
-        today: format::day(locale, open.today),
+        today: open.today,
     };
     desk.show(&mut context, Section::Companies, &text!(locale, "desk-company-open-items"), &page)
 }
@@ -182,12 +176,10 @@ async fn save(
         };
         if let Some(saved) = saved {
             let (next, message) = match booking {
-                Some(booking) => {
-                    (format!("{booking}?new={}", saved.id), text!(locale, "desk-company-chosen"))
-                }
-                None => (href(desk, saved.id), text!(locale, "desk-company-saved")),
+                Some(booking) => (format!("{booking}?new={}", saved.id), "desk-company-chosen"),
+                None => (href(desk, saved.id), "desk-company-saved"),
             };
-            return Ok(context.redirect_with(&next, "", message));
+            return Ok(context.redirect_with(&next, "", text!(locale, message)));
         }
     }
     let (title, way_back) = match stored {
@@ -229,9 +221,9 @@ fn kind(locale: Locale, kind: CompanyKind) -> String {
 }
 
 /// The amounts under the [`age_headings`].
-fn ages(locale: Locale, ages: Ages, currency: Currency) -> Vec<String> {
+fn ages(ages: Ages, currency: Currency) -> Vec<Money> {
     let amounts = ages.open.into_iter().chain([-ages.credit, ages.balance()]);
-    amounts.map(|amount| format::amount(locale, amount, currency)).collect()
+    amounts.map(|amount| Money::new(amount, currency)).collect()
 }
 
 fn age_headings(locale: Locale) -> Vec<String> {

@@ -1,14 +1,16 @@
 //! The open options and the unpaid deposits of a hotel, the earliest deadline first.
 
-use contracts::reservations::{BookingNumber, Deadline, ListDeadlines, Position, Reservation};
+use contracts::reservations::{Deadline, ListDeadlines, Position, Reservation};
 use contracts::scope;
+use domain::{Date, Money, StayDates};
 use input::{Input, Text};
 use poem::{Response, handler};
 use serde::Serialize;
 
+use super::frame::links::Link;
 use super::frame::{Desk, Section};
 use super::words;
-use crate::kit::{Fields, Form, PageContext, PageError, format, template, text};
+use crate::kit::{Fields, Form, PageContext, PageError, template, text};
 
 /// The rows of a page.
 const ROWS_MAX: u32 = 50;
@@ -31,13 +33,12 @@ template!(DeadlinesPage, "desk/deadlines.html");
 
 #[derive(Serialize)]
 struct DeadlineRow {
-    href: String,
+    booking: Link,
     name: String,
-    number: String,
-    dates: String,
+    stay: StayDates,
     rooms: String,
-    amount: String,
-    deadline: String,
+    amount: Money,
+    deadline: Date,
     is_overdue: bool,
 }
 
@@ -56,30 +57,26 @@ async fn show(mut context: PageContext, fields: &Fields, deadline: Deadline) -> 
     let after = read_start(&context, fields)?;
     let request =
         ListDeadlines { hotel: desk.hotel.id, deadline, only_overdue: false, after, limit: ROWS_MAX };
-    let found = context.find(&desk.call.masked(), request).await?;
+    let listed = context.find(&desk.call.masked(), request).await?;
     let locale = context.locale;
     let lists_options = deadline == Deadline::OfOption;
     let row = |(_, one): &(Position, Reservation)| {
         let date = one.deadline(deadline)?;
-        let stay = one.dates();
-        let from = format::day(locale, stay.check_in());
-        let to = format::day(locale, stay.check_out());
         let amount = if lists_options { one.booked_total() } else { one.deposit_due() };
         Some(DeadlineRow {
-            href: desk.href(&format!("/bookings/{}", one.id)),
+            booking: Link::to_booking(&desk, one.id),
             name: one.booker.guest.name.clone(),
-            number: BookingNumber::from(one.id).to_string(),
-            dates: text!(locale, "desk-date-range", from = from, to = to),
+            stay: one.dates(),
             rooms: words::rooms(one),
-            amount: format::amount(locale, amount, one.currency),
-            deadline: format::day(locale, date),
+            amount: Money::new(amount, one.currency),
+            deadline: date,
             is_overdue: date < desk.today,
         })
     };
     let page = DeadlinesPage {
         lists_options,
-        rows: found.items.iter().filter_map(row).collect(),
-        next: found.scanned_to.map(start_after),
+        rows: listed.items.iter().filter_map(row).collect(),
+        next: listed.scanned_to.map(start_after),
     };
     let title = text!(locale, if lists_options { "desk-open-options" } else { "desk-unpaid-deposits" });
     let section = if lists_options { Section::Options } else { Section::Deposits };

@@ -63,12 +63,12 @@ pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Res
         filter: Default::default(),
         before_updated_at: None,
     };
-    let found = context.client().call(&desk.call.masked(), request).await?;
+    let invoices = context.client().call(&desk.call.masked(), request).await?;
     let unnamed = |status: &InvoiceStatus| {
         let content = &status.invoice.content;
         content.subject.reservation().filter(|_| content.form == InvoiceForm::Simplified)
     };
-    let ids: Vec<_> = found.iter().take(PAGE).filter_map(unnamed).collect();
+    let ids: Vec<_> = invoices.iter().take(PAGE).filter_map(unnamed).collect();
     let booked = super::named_bookings::read(&context, &desk, &ids).await;
     let named = |status: &InvoiceStatus| InvoiceRow {
         guest: unnamed(status)
@@ -77,40 +77,36 @@ pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Res
         ..row(&context, &desk, status)
     };
     let page = InvoicesPage {
-        invoices: found.iter().take(PAGE).map(named).collect(),
+        invoices: invoices.iter().take(PAGE).map(named).collect(),
         only_open,
         is_disabled: desk.hotel.invoicing.disabled,
-        older: (found.len() > PAGE).then(|| found[PAGE - 1].invoice.content.sequence),
+        older: (invoices.len() > PAGE).then(|| invoices[PAGE - 1].invoice.content.sequence),
     };
     let title = text!(context.locale, "desk-invoices");
     desk.show(&mut context, Section::Invoices, &title, &page)
 }
 
 pub(super) fn row(context: &PageContext, desk: &Desk, status: &InvoiceStatus) -> InvoiceRow {
+    let locale = context.locale;
     let content = &status.invoice.content;
-    let price = |minor| amount(context.locale, minor, content.currency);
+    let price = |minor| amount(locale, minor, content.currency);
     let (word, pill) = match (&content.cancels, &status.credit_note) {
-        (Some(invoice), _) => (text!(context.locale, "desk-cancels-number", number = &invoice.number), ""),
-        (_, Some(note)) => (text!(context.locale, "desk-cancelled-by-number", number = &note.number), ""),
-        _ if status.open == 0 => (text!(context.locale, "desk-invoice-paid"), "good"),
+        (Some(invoice), _) => (text!(locale, "desk-cancels-number", number = &invoice.number), ""),
+        (_, Some(note)) => (text!(locale, "desk-cancelled-by-number", number = &note.number), ""),
+        _ if status.open == 0 => (text!(locale, "desk-invoice-paid"), "good"),
         _ if content.due_on < desk.today => {
-            (text!(context.locale, "desk-amount-overdue", amount = price(status.open)), "bad")
+            (text!(locale, "desk-amount-overdue", amount = price(status.open)), "bad")
         }
-        _ => (
-            text!(
-                context.locale,
-                "desk-amount-due-by-date",
-                amount = price(status.open),
-                date = format::day_month(context.locale, content.due_on)
-            ),
-            "heed",
-        ),
+        _ => {
+            let date = format::day_month(locale, content.due_on);
+            (text!(locale, "desk-amount-due-by-date", amount = price(status.open), date = date), "heed")
+        }
     };
     let buyer = match content.form {
         InvoiceForm::Simplified if content.cancels.is_some() => {
-            Some(text!(context.locale, "desk-invoice-credit-note"))
+            Some(text!(locale, "desk-invoice-credit-note"))
         }
-        InvoiceForm::Simplified => Some(text!(context.locale, "desk-invoice-simplified")),
+        InvoiceForm::Simplified => Some(text!(locale, "desk-invoice-simplified")),
         InvoiceForm::Written | InvoiceForm::Automatic => {
             status.invoice.buyer().map(|buyer| buyer.name.clone())
         }
@@ -127,7 +123,7 @@ pub(super) fn row(context: &PageContext, desk: &Desk, status: &InvoiceStatus) ->
     InvoiceRow {
         id: content.id.to_string(),
         number: content.number.clone(),
-        date: format::day(context.locale, content.issued_on),
+        date: format::day(locale, content.issued_on),
         can_cancel: content.cancels.is_none() && status.credit_note.is_none() && buyer.is_some(),
         buyer,
         guest: None,

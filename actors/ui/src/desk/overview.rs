@@ -7,7 +7,7 @@ use futures::future::join_all;
 use group::Call;
 use serde::Serialize;
 
-use super::frame::principal;
+use super::frame::{period, principal};
 use super::tasks::OtherTasks;
 use crate::kit::{PageContext, format};
 use crate::parts::hotel_time;
@@ -37,28 +37,27 @@ struct HotelWork {
 struct HotelMonth {
     /// Hotels in different time zones can be in different months.
     name: String,
-    from: String,
-    to: String,
+    nights: Nights,
     tonight: String,
     occupancy: String,
-    revenue: String,
+    revenue: Money,
 }
 
-pub(super) async fn of_hotels(context: &PageContext, call: &Call, hotels: &[Hotel]) -> Vec<HotelOverview> {
+pub(super) async fn read_all(context: &PageContext, call: &Call, hotels: &[Hotel]) -> Vec<HotelOverview> {
     let user = principal(call);
     let mut rows = Vec::new();
     for some in hotels.chunks(READS_MAX) {
         let mut reads = Vec::new();
         for hotel in some {
             let role = user.as_ref().and_then(|user| contracts::role_at(user, hotel.id));
-            reads.push(of_hotel(context, call, hotel, role.unwrap_or(HotelRole::Housekeeper)));
+            reads.push(read_hotel(context, call, hotel, role.unwrap_or(HotelRole::Housekeeper)));
         }
         rows.extend(join_all(reads).await);
     }
     rows
 }
 
-async fn of_hotel(context: &PageContext, call: &Call, hotel: &Hotel, role: HotelRole) -> HotelOverview {
+async fn read_hotel(context: &PageContext, call: &Call, hotel: &Hotel, role: HotelRole) -> HotelOverview {
     let today = format::business_date(hotel, hotel_time::at(context, hotel.id).await);
     let mut work = None;
     let mut month = None;
@@ -80,7 +79,7 @@ async fn of_hotel(context: &PageContext, call: &Call, hotel: &Hotel, role: Hotel
         is_incomplete = work.is_none() || others.is_incomplete;
     }
     if role.may(scope::REPORTS_READ) {
-        month = month_of(context, call, hotel, today).await;
+        month = read_month(context, call, hotel, today).await;
         is_incomplete |= month.is_none();
     }
     let name = hotel.name.clone();
@@ -88,20 +87,18 @@ async fn of_hotel(context: &PageContext, call: &Call, hotel: &Hotel, role: Hotel
     HotelOverview { id: hotel.id.to_string(), name, city, work, month, is_incomplete }
 }
 
-async fn month_of(context: &PageContext, call: &Call, hotel: &Hotel, today: Date) -> Option<HotelMonth> {
+async fn read_month(context: &PageContext, call: &Call, hotel: &Hotel, today: Date) -> Option<HotelMonth> {
     let locale = context.locale;
-    let civil = today.civil();
-    let nights = Nights { from: civil.first_of_month().into(), to: civil.last_of_month().into() };
+    let nights = period::month(today);
     let days = context.client().call(call, GetReport { hotel: hotel.id, nights }).await.ok()?.period.days;
     let percent =
-        |of: Performance| format!("{}\u{a0}%", language::number(locale, of.occupancy_permille(), 1));
+        |sums: Performance| format!("{}\u{a0}%", language::number(locale, sums.occupancy_permille(), 1));
     let sums = Performance::sum(&days);
     Some(HotelMonth {
         name: format::month(locale, today),
-        from: nights.from.to_string(),
-        to: nights.to.to_string(),
+        nights,
         tonight: percent(days.iter().find(|(date, _)| *date == today)?.1),
         occupancy: percent(sums),
-        revenue: format::money(locale, Money::new(sums.total_revenue(), hotel.currency)),
+        revenue: Money::new(sums.total_revenue(), hotel.currency),
     })
 }

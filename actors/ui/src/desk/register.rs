@@ -11,8 +11,8 @@ use input::{Input, Int};
 use poem::{IntoResponse, Response, handler};
 use serde::Serialize;
 
-use super::frame::{Desk, Section};
-use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, format, template, text};
+use super::frame::{Desk, Section, period};
+use crate::kit::{Fields, FormView, Locale, PageContext, PageError, template, text};
 use crate::parts::registration::{document_name, sex_name};
 
 /// The stays on one page.
@@ -51,9 +51,9 @@ template!(RegisterPage, "desk/register.html");
 struct ListedEntry {
     href: String,
     number: String,
-    room: String,
-    arrival: String,
-    departure: String,
+    room: Option<String>,
+    arrival: Date,
+    departure: Date,
     people: Vec<Vec<String>>,
 }
 
@@ -63,16 +63,14 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let hotel = desk.hotel.id;
     let settings = desk.hotel.guest_register;
     let locale = context.locale;
-    let month =
-        Period { from: desk.today.civil().first_of_month().into(), to: desk.today, ..Period::blank() };
-    let mut form = Form::showing(&context, month.clone());
-    let period = if fields.has("from") { form.read(&fields) } else { Some(month) };
+    let month = Period { from: period::month(desk.today).from, to: desk.today, ..Period::blank() };
+    let (mut form, period) = period::read(&context, &fields, month);
     let mut entries = Vec::new();
     let mut missing = Vec::new();
     let mut query = String::new();
     if let Some(Period { from, to, after, reservation, stay, csv }) = period {
         let arrivals = Nights { from, to };
-        query = format!("?from={from}&to={to}");
+        query = period::query(arrivals);
         if csv {
             let file =
                 spreadsheets::register::csv(context.client(), &desk.call, hotel, arrivals, Some(locale))
@@ -83,8 +81,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         } else {
             let after = after.zip(reservation).map(|(date, reservation)| (date, reservation, stay));
             let request = ListRegister { hotel, arrivals, after, limit: PAGE as u32 + 1 };
-            let found = context.client().call(&desk.call, request).await;
-            entries = form.outcome(found)?.unwrap_or_default();
+            entries = form.outcome(context.client().call(&desk.call, request).await)?.unwrap_or_default();
             missing = unregistered(&context, &desk, arrivals, after, &entries).await?;
         }
     }
@@ -94,9 +91,9 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let listed = |entry: &RegisterEntry| ListedEntry {
         href: form_href(&desk, entry.reservation, entry.stay),
         number: BookingNumber::from(entry.reservation).to_string(),
-        room: entry.room_number.clone().unwrap_or_default(),
-        arrival: format::day(locale, entry.check_in),
-        departure: format::day(locale, entry.check_out),
+        room: entry.room_number.clone(),
+        arrival: entry.check_in,
+        departure: entry.check_out,
         people: rows(locale, settings, &entry.registration),
     };
     let page = RegisterPage {

@@ -5,28 +5,20 @@ use contracts::reservations::{Comparison, GetReport, Nights, Performance, Report
 use contracts::scope;
 use domain::{Date, Money};
 use edge::{Csv, Pdf};
-use input::{Input, Text};
+use input::Text;
 use poem::{IntoResponse, Response, handler};
 use serde::Serialize;
 use spreadsheets::report::{self, Subject, Table};
 
+use super::frame::period::{self, PeriodAndFile, PeriodLink};
 use super::frame::{Desk, Section};
-use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, format, template, text};
+use crate::kit::{Fields, FormView, Locale, PageContext, PageError, format, template, text};
 
 /// The size of a chart's plot, and the space left of it, in the units of its `viewBox`, which is 640 wide. The rest is for the half
 /// of a date that stands out under the last bar.
 const PLOT: (f64, f64, f64) = (490.0, 170.0, 100.0);
 /// The room for a date on the axis, in the same units. The widest, "30 de mar." on a phone, takes just under 100.
 const LABEL_WIDTH: f64 = 108.0;
-
-#[derive(Clone, Input)]
-struct Period {
-    from: Date,
-    to: Date,
-    /// `pdf`, or the subject of a table.
-    #[input(Option<Text<0, 20>>)]
-    file: Option<String>,
-}
 
 #[derive(Serialize)]
 struct ReportsPage {
@@ -39,29 +31,16 @@ struct ReportsPage {
 template!(ReportsPage, "desk/reports.html");
 
 #[derive(Serialize)]
-struct PeriodLink {
-    name: String,
-    href: String,
-    is_shown: bool,
-}
-
-#[derive(Serialize)]
 struct ShownReport {
     /// The query of its period.
     query: String,
-    figures: Vec<KeyFigure>,
+    /// The key of each name, with its value and last year's.
+    figures: Vec<(&'static str, [String; 2])>,
     charts: Vec<Chart>,
     /// The subject and the title of each table that has rows.
     tabs: Vec<(&'static str, String)>,
     /// Shown in place of the charts.
     table: Option<ShownTable>,
-}
-
-#[derive(Serialize)]
-struct KeyFigure {
-    name: String,
-    value: String,
-    last_year: String,
 }
 
 #[derive(Serialize)]
@@ -102,17 +81,16 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let desk = Desk::of(&mut context, scope::REPORTS_READ).await?;
     let periods = periods(desk.today);
     let locale = context.locale;
-    let month = Period { from: periods[0].1.from, to: periods[0].1.to, file: None };
-    let mut form = Form::showing(&context, month.clone());
-    let period = if fields.has("from") { form.read(&fields) } else { Some(month) };
+    let Nights { from, to } = periods[0].1;
+    let (mut form, period) = period::read(&context, &fields, PeriodAndFile { from, to, file: None });
     let tab = fields.one::<Text<1, 20>, String>("table");
     let tab = Subject::ALL.into_iter().find(|subject| Some(subject.into_str()) == tab.as_deref());
     let mut shown_nights = None;
     let mut shown = None;
-    if let Some(Period { from, to, file }) = period {
+    if let Some(PeriodAndFile { from, to, file }) = period {
         let nights = Nights { from, to };
-        let found = context.client().call(&desk.call, GetReport { hotel: desk.hotel.id, nights }).await;
-        if let Some(comparison) = form.outcome(found)? {
+        let report = context.client().call(&desk.call, GetReport { hotel: desk.hotel.id, nights }).await;
+        if let Some(comparison) = form.outcome(report)? {
             let word = |english: &str| spreadsheets::file_word(locale, english);
             let name = format!("{}-{from}-{to}", word("report"));
             let file = file.unwrap_or_default();
@@ -131,35 +109,19 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
             (shown_nights, shown) = (Some(nights), Some(shown_report(locale, &comparison, nights, tab)));
         }
     }
-    let link = |(name, nights): (&str, Nights)| PeriodLink {
-        name: text!(locale, name),
-        href: query(nights),
-        is_shown: Some(nights) == shown_nights,
-    };
-    let page =
-        ReportsPage { form: form.view(), periods: periods.into_iter().map(link).collect(), report: shown };
-    let title = text!(locale, "desk-reports");
-    desk.show(&mut context, Section::Reports, &title, &page)
-}
-
-fn query(Nights { from, to }: Nights) -> String {
-    format!("?from={from}&to={to}")
+    let periods = periods.map(|(name, nights)| PeriodLink::new(text!(locale, name), nights, shown_nights));
+    let page = ReportsPage { form: form.view(), periods: periods.into(), report: shown };
+    desk.show(&mut context, Section::Reports, &text!(locale, "desk-reports"), &page)
 }
 
 /// The periods that are one click away. The first is the default.
 fn periods(today: Date) -> [(&'static str, Nights); 4] {
-    let month = |date: Date| Nights {
-        from: date.civil().first_of_month().into(),
-        to: date.civil().last_of_month().into(),
-    };
+    let year = Nights { from: today.civil().first_of_year().into(), to: today.civil().last_of_year().into() };
     [
-        ("desk-this-month", month(today)),
-        ("desk-last-month", month(month(today).from.plus_days(-1))),
+        ("desk-this-month", period::month(today)),
+        ("desk-last-month", period::month_before(today)),
         ("desk-next-30-days", Nights { from: today, to: today.plus_days(29) }),
-        (
-            "desk-this-year",
-            Nights { from: today.civil().first_of_year().into(), to: today.civil().last_of_year().into() },
-        ),
+        ("desk-this-year", year),
     ]
 }
 
@@ -175,11 +137,6 @@ fn shown_report(
     let whole_percent = |permille: i64| format!("{}\u{a0}%", permille / 10);
     let whole_money = |amount: i64| format::money_rounded(locale, Money::new(amount, currency));
     let sums = [&comparison.period, &comparison.last_year].map(|report| Performance::sum(&report.days));
-    let figure = |name: &str, [value, last_year]: [String; 2]| KeyFigure {
-        name: text!(locale, name),
-        value,
-        last_year,
-    };
     let row = |(name, figures): report::Row| -> (String, Vec<String>) {
         (name, figures.into_iter().map(|figure| figure.text(locale, currency)).collect())
     };
@@ -192,11 +149,11 @@ fn shown_report(
     let occupancy = Performance::occupancy_permille;
     let tables = report::tables(locale, comparison);
     ShownReport {
-        query: query(nights),
+        query: period::query(nights),
         figures: vec![
-            figure("desk-occupancy", sums.map(occupancy).map(percent)),
-            figure("desk-adr", sums.map(Performance::adr).map(money)),
-            figure("desk-revpar", sums.map(Performance::revpar).map(money)),
+            ("desk-occupancy", sums.map(occupancy).map(percent)),
+            ("desk-adr", sums.map(Performance::adr).map(money)),
+            ("desk-revpar", sums.map(Performance::revpar).map(money)),
         ],
         charts: vec![
             chart(locale, "desk-occupancy", comparison, occupancy, &percent, &whole_percent),
@@ -212,7 +169,7 @@ fn chart(
     locale: Locale,
     title: &str,
     comparison: &Comparison,
-    of: fn(Performance) -> i64,
+    figure: fn(Performance) -> i64,
     exact: &dyn Fn(i64) -> String,
     whole: &dyn Fn(i64) -> String,
 ) -> Chart {
@@ -220,7 +177,7 @@ fn chart(
     let by_month = report::is_by_month(&comparison.period.days);
     let [now, before] =
         [&comparison.period, &comparison.last_year].map(|one| report::steps(&one.days, by_month));
-    let highest = now.iter().chain(&before).map(|(_, sum)| of(*sum)).fold(1_000, i64::max);
+    let highest = now.iter().chain(&before).map(|(_, sum)| figure(*sum)).fold(1_000, i64::max);
     // A round number, whose half is one too.
     let unit = 10_i64.pow(highest.ilog10()) / 5;
     let top = highest.saturating_add(unit - 1) / unit * unit;
@@ -230,7 +187,7 @@ fn chart(
     let bars_per_label = (LABEL_WIDTH / step).ceil() as usize;
     let bar = |(index, &(date, sum)): (usize, &ReportDay)| {
         let x = left + step * index as f64;
-        let value = of(sum);
+        let value = figure(sum);
         ChartBar {
             x: (x + step * 0.12).round(),
             y: y(value),
@@ -243,7 +200,7 @@ fn chart(
         }
     };
     let point = |(index, &(_, sum)): (usize, &ReportDay)| {
-        format!("{:.0},{}", left + step * (index as f64 + 0.5), y(of(sum)))
+        format!("{:.0},{}", left + step * (index as f64 + 0.5), y(figure(sum)))
     };
     let line = || before.iter().take(now.len()).enumerate().map(point).collect::<Vec<_>>().join(" ");
     Chart {

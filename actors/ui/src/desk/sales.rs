@@ -1,7 +1,8 @@
 //! Sales without a booking: the form with the latest sales, and the receipt of one.
 
 use contracts::reservations::{
-    GetSale, ListSales, NewSaleLine, RecordSale, ReverseSale, SALE_LINES_MAX, Sale, SaleLine, SaleReverse,
+    GetSale, ListSales, NewSaleLine, RecordSale, ReverseSale, SALE_LINES_MAX, Sale, SaleLine, SaleReversal,
+    SaleReverse,
 };
 use contracts::scope;
 use domain::input::MethodCode;
@@ -40,41 +41,28 @@ struct NewSale {
 struct SalesPage {
     form: FormView,
     has_articles: bool,
-    rows: Vec<SaleRow>,
+    /// Each sale with the name of its method and the amount paid.
+    rows: Vec<(Sale, String, i64)>,
     next: Option<u32>,
 }
 
 template!(SalesPage, "desk/sales.html");
 
 #[derive(Serialize)]
-struct SaleRow {
-    number: u32,
-    time: String,
-    sold: String,
-    method: String,
-    paid: String,
-    is_reversed: bool,
-}
-
-#[derive(Serialize)]
-struct SalePage {
-    number: u32,
+struct SalePage<'a> {
+    sale: &'a Sale,
     seller: Vec<String>,
-    tax_number: Option<String>,
-    time: String,
-    is_test: bool,
-    /// For each line its name, its quantity, its tax and its amount.
-    lines: Vec<[String; 4]>,
+    tax_number: Option<&'a str>,
+    /// The name of the tax of each line.
+    line_taxes: Vec<String>,
     /// The total, its taxes, the rounding and the payment, each with its amount.
-    sums: Vec<(String, String)>,
-    /// The time of its reversal.
-    reversed: Option<String>,
+    sums: Vec<(String, i64)>,
     /// For staff: its author, and the author and the reason of its reversal.
     notes: Vec<String>,
     form: Option<FormView>,
 }
 
-template!(SalePage, "desk/sale.html");
+template!(SalePage<'_>, "desk/sale.html");
 
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
@@ -86,10 +74,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let has_articles = !items.is_empty();
     form.offer("/lines/extra_id", items);
     form.offer("/lines/tax_percent", tax_choices(locale, &desk));
-    form.offer(
-        "/method",
-        hotel.methods().map(|one| Choice::new(one.as_str(), methods::method_name(locale, one))),
-    );
+    form.offer("/method", methods::choices(locale, hotel.methods()));
     if let Some(NewSale { lines, method }) = form.submitted(&context, &fields)? {
         let method = hotel.method(&method).ok_or(PageError::BadRequest)?;
         if let Some(sale) =
@@ -104,14 +89,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let (Shown { before }, _) = fields.read::<Shown>();
     let request = ListSales { hotel: hotel.id, before, limit: ROWS_MAX as u32 + 1 };
     let sales = context.find(&desk.call, request).await?;
-    let row = |sale: &Sale| SaleRow {
-        number: sale.number,
-        time: format::instant(locale, sale.at, &hotel.time_zone),
-        sold: sale.lines.iter().map(|line| line.name.as_str()).collect::<Vec<_>>().join(", "),
-        method: methods::method_name(locale, sale.method),
-        paid: format::amount(locale, sale.paid(), sale.currency),
-        is_reversed: sale.reversal.is_some(),
-    };
+    let row = |sale: &Sale| (sale.clone(), methods::method_name(locale, sale.method), sale.paid());
     let page = SalesPage {
         form: form.view(),
         has_articles,
@@ -144,44 +122,38 @@ pub(super) async fn receipt(mut context: PageContext, fields: Fields) -> Result<
     desk.show(&mut context, Section::Sales, &title, &page)
 }
 
-fn view(locale: Locale, hotel: &Hotel, sale: &Sale, authors: &Authors, form: Option<FormView>) -> SalePage {
-    let amount = |minor: i64| format::amount(locale, minor, sale.currency);
-    let time = |at| format::instant(locale, at, &hotel.time_zone);
+fn view<'a>(
+    locale: Locale,
+    hotel: &'a Hotel,
+    sale: &'a Sale,
+    authors: &Authors,
+    form: Option<FormView>,
+) -> SalePage<'a> {
     let tax_name = |tax: &TaxAmount| guest_texts::tax_name(locale, &tax.name, tax.rate);
-    let line = |line: &SaleLine| {
-        let tax = line.tax.as_ref().map_or_else(|| text!(locale, "settings-no-tax"), tax_name);
-        [line.name.clone(), line.quantity.to_string(), tax, amount(line.amount)]
-    };
-    let mut sums = vec![(text!(locale, "desk-total"), amount(sale.total()))];
+    let line_tax =
+        |line: &SaleLine| line.tax.as_ref().map_or_else(|| text!(locale, "settings-no-tax"), tax_name);
+    let mut sums = vec![(text!(locale, "desk-total"), sale.total())];
     for tax in sale.taxes() {
-        let label = text!(locale, "desk-sale-tax", tax = tax_name(&tax), net = amount(tax.base));
-        sums.push((label, amount(tax.amount)));
+        let net = format::amount(locale, tax.base, sale.currency);
+        sums.push((text!(locale, "desk-sale-tax", tax = tax_name(&tax), net = net), tax.amount));
     }
     if sale.rounding != 0 {
-        sums.push((text!(locale, "desk-sale-rounding"), amount(sale.rounding)));
+        sums.push((text!(locale, "desk-sale-rounding"), sale.rounding));
     }
     let paid = text!(locale, "desk-sale-paid", method = methods::method_name(locale, sale.method));
-    sums.push((paid, amount(sale.paid())));
+    sums.push((paid, sale.paid()));
     let name = |by: &str| authors.name(by).unwrap_or_else(|| text!(locale, "desk-app-or-partner"));
     let mut notes = vec![text!(locale, "desk-sale-sold-by", name = name(&sale.by))];
-    if let Some(reversal) = &sale.reversal {
-        notes.push(text!(
-            locale,
-            "desk-sale-reversed-by",
-            name = name(&reversal.by),
-            reason = &reversal.reason
-        ));
+    if let Some(SaleReversal { by, reason, .. }) = &sale.reversal {
+        notes.push(text!(locale, "desk-sale-reversed-by", name = name(by), reason = reason));
     }
     let legal_name = hotel.invoicing.legal_name.clone().unwrap_or_else(|| hotel.name.clone());
     SalePage {
-        number: sale.number,
+        sale,
         seller: vec![legal_name, hotel.address.clone(), hotel.with_postcode(&hotel.city)],
-        tax_number: hotel.vat_id.clone(),
-        time: time(sale.at),
-        is_test: sale.is_test,
-        lines: sale.lines.iter().map(line).collect(),
+        tax_number: hotel.vat_id.as_deref(),
+        line_taxes: sale.lines.iter().map(line_tax).collect(),
         sums,
-        reversed: sale.reversal.as_ref().map(|reversal| time(reversal.at)),
         notes,
         form,
     }

@@ -55,7 +55,7 @@ pub(super) async fn start(mut context: PageContext, fields: Fields) -> Result<Re
     let creates = create::may_create(&context, &call).await;
     let reviews = reviews::waiting(&context, &call).await;
     let more = hotels.len() > SHOWN_MAX;
-    let hotels = overview::of_hotels(&context, &call, &hotels[..hotels.len().min(SHOWN_MAX)]).await;
+    let hotels = overview::read_all(&context, &call, &hotels[..hotels.len().min(SHOWN_MAX)]).await;
     let problems = problems::view(&context, &call, None);
     let page = StartPage { hotels, problems, more, incomplete, q: wanted, creates, reviews, desk: None };
     context.show_form(&text!(context.locale, "desk-front-desk"), &page)
@@ -74,9 +74,9 @@ async fn hotels(
         wanted.is_empty()
             || [&hotel.name, &hotel.city].iter().any(|text| language::folded(text).contains(&wanted))
     };
-    let mut found = Vec::new();
+    let mut hotels = Vec::new();
     let mut after = None;
-    while found.len() <= SHOWN_MAX {
+    while hotels.len() <= SHOWN_MAX {
         let request = ListManagedHotels { after, limit: REPLY_MAX };
         let replies = use_cases::hotels::list_for_staff(context.client(), call, request);
         let replies = missing.note(replies.await?);
@@ -85,12 +85,12 @@ async fn hotels(
         let known = full.filter_map(|reply| reply.last()).map(|last| last.hotel.id).min();
         let page =
             replies.into_iter().flatten().filter(|one| known.is_none_or(|known| one.hotel.id <= known));
-        found.extend(page.filter(is_wanted).map(|managed| managed.hotel));
+        hotels.extend(page.filter(is_wanted).map(|managed| managed.hotel));
         after = known;
         if after.is_none() {
             break;
         }
     }
-    found.sort_by_cached_key(|hotel: &Hotel| (hotel.name.to_lowercase(), hotel.id));
-    Ok(found)
+    hotels.sort_by_cached_key(|hotel: &Hotel| (hotel.name.to_lowercase(), hotel.id));
+    Ok(hotels)
 }

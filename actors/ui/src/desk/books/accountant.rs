@@ -2,34 +2,24 @@
 
 use contracts::reservations::{ListClosedDays, Nights};
 use contracts::scope;
-use domain::Date;
-use input::{Input, Text};
 use poem::{Body, Response, handler};
 use serde::Serialize;
 use use_cases::books::{self, Download, Format, Rejected, Wanted};
 
-use super::parts::{self, BooksTab};
+use crate::desk::frame::period::{self, PeriodAndFile, PeriodLink};
 use crate::desk::frame::{Desk, Section};
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, download, format, template, text};
+use crate::kit::{Fields, FormView, PageContext, PageError, download, format, template, text};
 
 /// The months that are one click away: the running one, and a year before it.
 const MONTHS: usize = 13;
 
-#[derive(Clone, Input)]
-struct Period {
-    from: Date,
-    to: Date,
-    #[input(Option<Text<0, 20>>)]
-    file: Option<String>,
-}
-
 #[derive(Serialize)]
 struct AccountantPage {
-    tabs: Vec<BooksTab>,
+    tab: &'static str,
     is_test: bool,
     has_datev: bool,
     form: FormView,
-    months: Vec<MonthLink>,
+    months: Vec<PeriodLink>,
     /// `None` if the period is refused.
     files: Option<PeriodFiles>,
 }
@@ -37,16 +27,8 @@ struct AccountantPage {
 template!(AccountantPage, "desk/books/accountant.html");
 
 #[derive(Serialize)]
-struct MonthLink {
-    name: String,
-    href: String,
-    is_shown: bool,
-}
-
-#[derive(Serialize)]
 struct PeriodFiles {
-    from: String,
-    to: String,
+    days: Nights,
     query: String,
     /// Why the journal lacks days of the period.
     warning: Option<String>,
@@ -58,14 +40,11 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
     let desk = Desk::of(&mut context, scope::BOOKS_READ).await?;
     let hotel = desk.hotel.id;
     let locale = context.locale;
-    let months = months_until(desk.today);
-    let last = Period { from: months[1].from, to: months[1].to, file: None };
-    let mut form = Form::showing(&context, last.clone());
-    let period = if fields.has("from") { form.read(&fields) } else { Some(last) };
-    let mut shown = None;
+    let Nights { from, to } = period::month_before(desk.today);
+    let (mut form, period) = period::read(&context, &fields, PeriodAndFile { from, to, file: None });
     let mut files = None;
     let mut is_test = false;
-    if let Some(Period { from, to, file }) = period {
+    if let Some(PeriodAndFile { from, to, file }) = period {
         let days = Nights { from, to };
         let closed = context.client().call(&desk.call, ListClosedDays { hotel, days }).await;
         if let Some(closed) = form.outcome(closed)? {
@@ -88,26 +67,19 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
                 }
                 Some(_) => None,
             };
-            files = Some(PeriodFiles { from: day(from), to: day(to), query: query(days), warning });
-            (shown, is_test) = (Some(days), closed.books.is_test);
+            files = Some(PeriodFiles { days, query: period::query(days), warning });
+            is_test = closed.books.is_test;
         }
     }
-    let link = |month: Nights| MonthLink {
-        name: language::month(locale, month.from.civil()),
-        href: query(month),
-        is_shown: Some(month) == shown,
-    };
-    let (title, tabs) = parts::tabs(locale, &desk, "/accountant", "");
-    let months = months.into_iter().map(link).collect();
-    let page = AccountantPage {
-        tabs,
-        is_test,
-        has_datev: desk.hotel.uses_datev(),
-        form: form.view(),
-        months,
-        files,
-    };
-    desk.show(&mut context, Section::Books, &title, &page)
+    let shown = files.as_ref().map(|files| files.days);
+    let link = |month: Nights| PeriodLink::new(language::month(locale, month.from.civil()), month, shown);
+    let months = std::iter::successors(Some(period::month(desk.today)), |later| {
+        Some(period::month_before(later.from))
+    });
+    let months = months.take(MONTHS).map(link).collect();
+    let has_datev = desk.hotel.uses_datev();
+    let page = AccountantPage { tab: "/accountant", is_test, has_datev, form: form.view(), months, files };
+    desk.show(&mut context, Section::Books, &text!(locale, "desk-books-accountant"), &page)
 }
 
 /// Starts the download of a file, if there is one of this name.
@@ -130,19 +102,4 @@ async fn start(
         _ => return None,
     };
     Some(books::journal(client, call, wanted, format).await)
-}
-
-fn query(Nights { from, to }: Nights) -> String {
-    format!("?from={from}&to={to}")
-}
-
-/// The latest first.
-fn months_until(today: Date) -> Vec<Nights> {
-    let month = |date: Date| Nights {
-        from: date.civil().first_of_month().into(),
-        to: date.civil().last_of_month().into(),
-    };
-    std::iter::successors(Some(month(today)), |later| Some(month(later.from.plus_days(-1))))
-        .take(MONTHS)
-        .collect()
 }

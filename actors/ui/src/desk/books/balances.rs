@@ -10,9 +10,9 @@ use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::parts::{self, AmountRow, BooksTab, Rows};
+use super::parts::{self, AmountRow, Rows};
 use crate::desk::frame::{Desk, Section};
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
 
 /// The bookings on a page of a ledger. Each is read for the name of its guest.
 const LISTED_MAX: u32 = 50;
@@ -55,10 +55,13 @@ struct Day {
 
 #[derive(Serialize)]
 struct BalancesPage {
-    tabs: Vec<BooksTab>,
+    tab: String,
+    /// `?date=…`; empty if the date is invalid.
+    tab_query: String,
     is_test: bool,
     form: FormView,
-    hint: String,
+    /// The key of a message.
+    hint: &'static str,
     /// `None` if the date is invalid.
     sheet: Option<ShownSheet>,
 }
@@ -67,9 +70,9 @@ template!(BalancesPage, "desk/books/balances.html");
 
 #[derive(Serialize)]
 struct ShownSheet {
-    date: String,
+    date: Date,
     is_open: bool,
-    first_day: String,
+    first_day: Date,
     rows: Vec<AmountRow>,
     /// Those of all pages.
     totals: Vec<AmountRow>,
@@ -96,34 +99,41 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
             .find(|account| sheet != Sheet::TrialBalance && sheet.includes(account));
         let after = context.unseal(&fields, "after");
         let request = GetBalances { hotel: desk.hotel.id, date, ledger, after, limit: LISTED_MAX };
-        let mut found = context.find(&desk.call, request).await?;
+        let mut balances = context.find(&desk.call, request).await?;
         if sheet == Sheet::TrialBalance {
-            let start = desk.hotel.accounting.fiscal_year_start(date.min(found.books.open_day));
-            use_cases::books::open_year(context.client(), &desk.call, desk.hotel.id, start, &mut found)
+            let start = desk.hotel.accounting.fiscal_year_start(date.min(balances.books.open_day));
+            use_cases::books::open_year(context.client(), &desk.call, desk.hotel.id, start, &mut balances)
                 .await?;
         }
-        found.accounts.retain(|balance| sheet.includes(&balance.account));
-        let words = Rows { locale, hotel: &desk.hotel, books: found.books };
+        balances.accounts.retain(|balance| sheet.includes(&balance.account));
+        let words = Rows { locale, hotel: &desk.hotel, books: balances.books };
         let rows = match sheet {
             Sheet::TrialBalance => {
-                by_account(&found.accounts).iter().map(|one| words.of_account(one)).collect()
+                by_account(&balances.accounts).iter().map(|one| words.of_account(one)).collect()
             }
-            Sheet::Deposits | Sheet::Guests => of_bookings(&context, &desk, words, &found).await?,
-            Sheet::Companies => of_parties(&desk, words, &found),
+            Sheet::Deposits | Sheet::Guests => booking_rows(&context, &desk, words, &balances).await?,
+            Sheet::Companies => company_rows(&desk, words, &balances),
         };
-        (is_test, query) = (found.books.is_test, format!("?date={date}"));
-        let sealed = found.next.map(|next| context.site.dependencies.sessions.seal(&next, None));
+        (is_test, query) = (balances.books.is_test, format!("?date={date}"));
+        let sealed = balances.next.map(|next| context.site.dependencies.sessions.seal(&next, None));
         shown = Some(ShownSheet {
-            date: format::day(locale, date.min(found.books.open_day)),
-            is_open: date >= found.books.open_day,
-            first_day: format::day(locale, found.books.first_day),
+            date: date.min(balances.books.open_day),
+            is_open: date >= balances.books.open_day,
+            first_day: balances.books.first_day,
             rows,
-            totals: totals(sheet, words, &found.accounts),
+            totals: totals(sheet, words, &balances.accounts),
             next: sealed.map(|sealed| format!("{query}&after={sealed}")),
         });
     }
-    let (title, tabs) = parts::tabs(locale, &desk, &format!("/{name}"), &query);
-    let page = BalancesPage { tabs, is_test, form: form.view(), hint: text!(locale, hint), sheet: shown };
+    let title = text!(locale, &format!("desk-books-{name}"));
+    let page = BalancesPage {
+        tab: format!("/{name}"),
+        tab_query: query,
+        is_test,
+        form: form.view(),
+        hint,
+        sheet: shown,
+    };
     desk.show(&mut context, Section::Books, &title, &page)
 }
 
@@ -145,43 +155,40 @@ fn by_account(balances: &[JournalPosting]) -> Vec<JournalPosting> {
     accounts
 }
 
-async fn of_bookings(
+async fn booking_rows(
     context: &PageContext,
     desk: &Desk,
     words: Rows<'_>,
-    found: &Balances,
+    balances: &Balances,
 ) -> Result<Vec<AmountRow>, PageError> {
     let masked = desk.call.masked();
     let mut reads = Vec::new();
-    for (id, _) in &found.ledger {
+    for (id, _) in &balances.ledger {
         reads.push(context.attempt(&masked, GetReservation { reservation: *id }));
     }
     let bookings = join_all(reads).await;
     let mut rows = Vec::new();
-    for ((id, balances), booking) in found.ledger.iter().zip(bookings) {
+    for ((id, postings), booking) in balances.ledger.iter().zip(bookings) {
         // A restored journal can have bookings that were not imported.
         let guest =
             booking?.ok().map(|booking| guest_texts::guest_name(context.locale, &booking.booker.guest.name));
         let href = guest.is_some().then(|| desk.href(&format!("/bookings/{id}")));
         let name = format!("{} {}", BookingNumber::from(*id), guest.unwrap_or_default());
-        rows.push(words.named(name, href, sum(balances.iter())));
+        rows.push(words.named(name, href, sum(postings.iter())));
     }
     Ok(rows)
 }
 
-fn of_parties(desk: &Desk, words: Rows<'_>, found: &Balances) -> Vec<AmountRow> {
+fn company_rows(desk: &Desk, words: Rows<'_>, balances: &Balances) -> Vec<AmountRow> {
     let row = |balance: &JournalPosting| {
         let href = match balance.account {
             LedgerAccount::Company { company: id } => Some(desk.href(&format!("/companies/{id}"))),
             _ => None,
         };
-        words.named(
-            parts::party(&balance.account, &found.companies).unwrap_or_default(),
-            href,
-            balance.amount,
-        )
+        let name = parts::party(&balance.account, &balances.companies).unwrap_or_default();
+        words.named(name, href, balance.amount)
     };
-    let mut rows: Vec<_> = found.accounts.iter().map(row).collect();
+    let mut rows: Vec<_> = balances.accounts.iter().map(row).collect();
     rows.sort_by_key(|row| row.name.to_lowercase());
     rows
 }
@@ -193,7 +200,7 @@ fn totals(sheet: Sheet, words: Rows<'_>, balances: &[JournalPosting]) -> Vec<Amo
     if sheet == Sheet::TrialBalance {
         let credits = sum(accounts.iter().filter(|account| account.amount < 0));
         let debits = words.named(name, None, sum(accounts.iter().filter(|account| account.amount > 0)));
-        return vec![AmountRow { credit: words.money(credits.saturating_neg()), ..debits }];
+        return vec![AmountRow { credit: Some(words.money(credits.saturating_neg())), ..debits }];
     }
     let mut rows: Vec<_> = accounts.iter().map(|account| words.of_account(account)).collect();
     if rows.len() != 1 {

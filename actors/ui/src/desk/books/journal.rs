@@ -3,37 +3,32 @@
 use std::collections::BTreeMap;
 
 use contracts::reservations::{
-    BookingNumber, DaySeal, GetJournal, JournalEntry, JournalPage, JournalPosition, JournalPosting,
-    ListClosedDays, ListCompanies, Nights, Origin,
+    DaySeal, GetJournal, JournalEntry, JournalPage, JournalPosition, JournalPosting, ListClosedDays,
+    ListCompanies, Nights, Origin,
 };
 use contracts::scope;
 use domain::{CompanyId, Date};
-use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
 use spreadsheets::journal::kind_title;
 
-use super::parts::{self, AmountRow, BooksTab, Rows};
+use super::parts::{self, AmountRow, Rows};
+use crate::desk::frame::links::Link;
+use crate::desk::frame::period::{self, Period};
 use crate::desk::frame::{Desk, Section};
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
+use crate::kit::{Fields, FormView, PageContext, PageError, template, text};
 
 /// The entries on a page.
 const LISTED_MAX: u32 = 100;
 
-#[derive(Clone, Input)]
-struct Period {
-    from: Date,
-    to: Date,
-}
-
 #[derive(Serialize)]
 struct BooksJournalPage {
-    tabs: Vec<BooksTab>,
+    tab: &'static str,
     is_test: bool,
     form: FormView,
     days: Vec<JournalDay>,
-    /// Why there are no days.
-    empty: Option<String>,
+    /// The first day of the books, if there are no `days`.
+    first_day: Option<Date>,
     /// The query of the next page.
     next: Option<String>,
 }
@@ -42,7 +37,7 @@ template!(BooksJournalPage, "desk/books/journal.html");
 
 #[derive(Serialize)]
 struct JournalDay {
-    date: String,
+    date: Date,
     /// `None` while it is open.
     hash: Option<String>,
     entries: Vec<ShownEntry>,
@@ -51,8 +46,7 @@ struct JournalDay {
 #[derive(Serialize)]
 struct ShownEntry {
     kind: String,
-    /// The text and the address of its record.
-    links: Vec<(String, String)>,
+    link: Option<Link>,
     rows: Vec<AmountRow>,
 }
 
@@ -63,12 +57,10 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
     let hotel = desk.hotel.id;
     let locale = context.locale;
     let week = Period { from: desk.today.plus_days(-6), to: desk.today };
-    let mut form = Form::showing(&context, week.clone());
-    let period = if fields.has("from") { form.read(&fields) } else { Some(week) };
-    let (title, tabs) = parts::tabs(locale, &desk, "", "");
+    let (mut form, period) = period::read(&context, &fields, week);
     let mut shown = Vec::new();
     let mut is_test = false;
-    let mut empty = None;
+    let mut first_day = None;
     let mut next = None;
     if let Some(Period { from, to }) = period {
         let days = Nights { from, to };
@@ -92,20 +84,19 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
             for (date, entries) in by_day(&page, &closed.items, begun) {
                 let seal = closed.items.iter().find(|seal| seal.date == date);
                 shown.push(JournalDay {
-                    date: format::day(locale, date),
+                    date,
                     hash: seal.map(|seal| data_encoding::HEXLOWER.encode(&seal.hash)),
                     entries: entries.into_iter().map(|one| entry(&desk, rows, &names, one)).collect(),
                 });
             }
-            let first = format::day(locale, page.books.first_day);
-            empty = shown.is_empty().then(|| text!(locale, "desk-books-no-days", first = first));
+            first_day = shown.is_empty().then_some(page.books.first_day);
             let sealed = page.next.map(|next| context.site.dependencies.sessions.seal(&next, None));
             next = sealed.map(|sealed| format!("?from={from}&to={to}&after={sealed}"));
             is_test = page.books.is_test;
         }
     }
-    let page = BooksJournalPage { tabs, is_test, form: form.view(), days: shown, empty, next };
-    desk.show(&mut context, Section::Books, &title, &page)
+    let page = BooksJournalPage { tab: "", is_test, form: form.view(), days: shown, first_day, next };
+    desk.show(&mut context, Section::Books, &text!(locale, "desk-books-journal"), &page)
 }
 
 /// The entries by their date. A closed day and the open one are listed without any too, if they are in `begun`.
@@ -127,19 +118,14 @@ fn entry(desk: &Desk, rows: Rows<'_>, companies: &[(CompanyId, String)], entry: 
     let locale = rows.locale;
     let link = match entry.origin {
         Origin::Reservation(id) => {
-            let number = BookingNumber::from(id).to_string();
-            Some((
-                text!(locale, "desk-booking-with-number", booking_number = number),
-                format!("/bookings/{id}"),
-            ))
+            let Link { href, text: number } = Link::to_booking(desk, id);
+            Some(Link { href, text: text!(locale, "desk-booking-with-number", booking_number = number) })
         }
-        Origin::CompanyPayment(id, _) => Some((text!(locale, "desk-company"), format!("/companies/{id}"))),
-        Origin::Invoice(id) => Some((text!(locale, "desk-books-invoice"), format!("/invoices/{id}.pdf"))),
-        Origin::Sale(number) => Some((
-            text!(locale, "desk-sale-with-number", number = number.to_string()),
-            format!("/sales/{number}"),
-        )),
-        Origin::CashBook(_) => None,
+        Origin::Invoice(id) => Some(Link {
+            href: desk.href(&format!("/invoices/{id}.pdf")),
+            text: text!(locale, "desk-books-invoice"),
+        }),
+        origin => Link::to_origin(locale, desk, origin),
     };
     let row = |posting: &JournalPosting| {
         let mut row = rows.of_account(posting);
@@ -150,7 +136,7 @@ fn entry(desk: &Desk, rows: Rows<'_>, companies: &[(CompanyId, String)], entry: 
     };
     ShownEntry {
         kind: kind_title(locale, entry.kind()),
-        links: link.into_iter().map(|(name, path)| (name, desk.href(&path))).collect(),
+        link,
         rows: entry.postings.iter().map(row).collect(),
     }
 }

@@ -1,44 +1,11 @@
-//! The parts that the pages of the books share: their tabs, and rows with a debit or a credit.
+//! The parts that the pages of the books share: rows with a debit or a credit.
 
 use contracts::reservations::{BooksStatus, JournalPosting, LedgerAccount};
 use domain::{Hotel, Money};
 use serde::Serialize;
 use spreadsheets::journal::account_title;
 
-use crate::desk::frame::Desk;
-use crate::kit::{Locale, format, text};
-
-/// The path after `/books`, and the title.
-const TABS: [(&str, &str); 7] = [
-    ("", "desk-books-journal"),
-    ("/trial-balance", "desk-books-trial-balance"),
-    ("/deposits", "desk-books-deposits"),
-    ("/guests", "desk-books-guests"),
-    ("/companies", "desk-books-companies"),
-    ("/adjustments", "desk-books-adjustments"),
-    ("/accountant", "desk-books-accountant"),
-];
-
-#[derive(Serialize)]
-pub(super) struct BooksTab {
-    name: String,
-    href: String,
-    is_shown: bool,
-}
-
-/// The title of the page at `path`, and the tabs. Those of balances get the `query`, so that they keep their date.
-pub(super) fn tabs(locale: Locale, desk: &Desk, path: &str, query: &str) -> (String, Vec<BooksTab>) {
-    let tab = |(own, key): (&str, &str)| {
-        let query = if matches!(own, "" | "/adjustments" | "/accountant") { "" } else { query };
-        BooksTab {
-            name: text!(locale, key),
-            href: desk.href(&format!("/books{own}{query}")),
-            is_shown: own == path,
-        }
-    };
-    let all = Vec::from(TABS.map(tab));
-    (all.iter().find(|one| one.is_shown).map(|one| one.name.clone()).unwrap_or_default(), all)
-}
+use crate::kit::{Locale, text};
 
 /// A posting or a balance.
 #[derive(Serialize)]
@@ -47,8 +14,8 @@ pub(super) struct AmountRow {
     pub number: Option<String>,
     pub name: String,
     pub href: Option<String>,
-    pub debit: String,
-    pub credit: String,
+    pub debit: Option<Money>,
+    pub credit: Option<Money>,
 }
 
 /// Words the rows of a hotel's books.
@@ -60,14 +27,14 @@ pub(super) struct Rows<'a> {
 }
 
 impl Rows<'_> {
-    pub fn money(self, amount: i64) -> String {
-        format::money(self.locale, Money::new(amount, self.books.currency))
+    pub fn money(self, amount: i64) -> Money {
+        Money::new(amount, self.books.currency)
     }
 
     /// Debits are positive.
     pub fn named(self, name: String, href: Option<String>, amount: i64) -> AmountRow {
-        let shown = self.money(amount.saturating_abs());
-        let (debit, credit) = if amount < 0 { (String::new(), shown) } else { (shown, String::new()) };
+        let shown = Some(self.money(amount.saturating_abs()));
+        let (debit, credit) = if amount < 0 { (None, shown) } else { (shown, None) };
         AmountRow { number: None, name, href, debit, credit }
     }
 
@@ -91,11 +58,7 @@ impl Rows<'_> {
 
 /// The name of the company, the agent or the portal of an account.
 pub(super) fn party(account: &LedgerAccount, companies: &[(domain::CompanyId, String)]) -> Option<String> {
-    match account {
-        LedgerAccount::Company { company: id } => {
-            let known = companies.iter().find(|(known, _)| known == id);
-            Some(known.map_or_else(|| id.to_string(), |(_, name)| name.clone()))
-        }
-        _ => None,
-    }
+    let LedgerAccount::Company { company: id } = account else { return None };
+    let known = companies.iter().find(|(known, _)| known == id);
+    Some(known.map_or_else(|| id.to_string(), |(_, name)| name.clone()))
 }

@@ -1,16 +1,18 @@
 //! The forms that invoice a company and record its payments.
 
 use contracts::reservations::{
-    ALLOCATIONS_MAX, Account, AccountEntry, BookingNumber, CompanyInvoiceCreate, CompanyPaymentCreate,
-    GetAccount, INVOICED_BOOKINGS_MAX, InvoiceCompany, RecordCompanyPayment, Uninvoiced,
+    ALLOCATIONS_MAX, Account, AccountEntry, Company, CompanyInvoiceCreate, CompanyPaymentCreate, GetAccount,
+    INVOICED_BOOKINGS_MAX, InvoiceCompany, RecordCompanyPayment, Uninvoiced,
 };
 use contracts::scope;
+use domain::{Date, Money};
 use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::{href, open};
 use crate::desk::frame::Section;
+use crate::desk::frame::links::Link;
 use crate::desk::methods;
 use crate::kit::form::Choice;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
@@ -25,19 +27,18 @@ struct InvoicePage {
     /// Whether the company may have more bookings without an invoice than were read.
     is_full: bool,
     /// That of the invoice that the form would issue.
-    total: String,
+    total: Money,
 }
 
 template!(InvoicePage, "desk/companies/invoice.html");
 
 #[derive(Serialize)]
 struct UninvoicedRow {
+    booking: Link,
     guest: Option<String>,
-    href: String,
-    number: String,
-    from: String,
-    to: String,
-    amount: String,
+    from: Date,
+    to: Date,
+    amount: Money,
 }
 
 #[handler]
@@ -45,9 +46,8 @@ pub(in crate::desk) async fn invoice(
     mut context: PageContext,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let (desk, found) = open(&mut context, scope::BILLING_WRITE).await?;
-    let hotel = found.hotel;
-    let company = found.id;
+    let (desk, Company { hotel, id: company, details, .. }) =
+        open(&mut context, scope::BILLING_WRITE).await?;
     let locale = context.locale;
     let mut form: Form<CompanyInvoiceCreate> =
         Form::showing(&context, CompanyInvoiceCreate { until: desk.today, reservation_id: None });
@@ -80,7 +80,7 @@ pub(in crate::desk) async fn invoice(
     }
     let account = context.find(&desk.call, GetAccount { hotel, company }).await?;
     let mut listed = account.uninvoiced.clone();
-    listed.retain(|one| form.value.reservation_id.is_none_or(|id| id == one.reservation));
+    listed.retain(|one| reservation.is_none_or(|id| id == one.reservation));
     let ids: Vec<_> = listed.iter().map(|one| one.reservation).collect();
     let booked = crate::desk::named_bookings::read(&context, &desk, &ids).await;
     // A night ends on the next morning.
@@ -94,11 +94,10 @@ pub(in crate::desk) async fn invoice(
     };
     let row = |one: &Uninvoiced| UninvoicedRow {
         guest: booked.get(&one.reservation).map(|booking| booking.booker.guest.name.clone()),
-        href: desk.href(&format!("/bookings/{}", one.reservation)),
-        number: BookingNumber::from(one.reservation).to_string(),
-        from: format::day(locale, one.dates.0),
-        to: format::day(locale, end(one).unwrap_or(one.dates.1)),
-        amount: format::amount(locale, one.amount, account.currency),
+        booking: Link::to_booking(&desk, one.reservation),
+        from: one.dates.0,
+        to: end(one).unwrap_or(one.dates.1),
+        amount: Money::new(one.amount, account.currency),
     };
     let page = InvoicePage {
         href: href(&desk, company),
@@ -107,9 +106,9 @@ pub(in crate::desk) async fn invoice(
         has_tax_number: desk.hotel.vat_id.is_some() || desk.hotel.invoicing.disabled,
         is_bill: desk.hotel.invoicing.disabled,
         is_full: account.uninvoiced.len() == INVOICED_BOOKINGS_MAX,
-        total: format::amount(locale, total.unwrap_or(0), account.currency),
+        total: Money::new(total.unwrap_or(0), account.currency),
     };
-    let title = format!("{} · {}", text!(locale, "desk-new-invoice"), found.details.name);
+    let title = format!("{} · {}", text!(locale, "desk-new-invoice"), details.name);
     desk.show(&mut context, Section::Companies, &title, &page)
 }
 
@@ -142,9 +141,8 @@ pub(in crate::desk) async fn refund(context: PageContext, fields: Fields) -> Res
 }
 
 async fn record(mut context: PageContext, fields: Fields, is_refund: bool) -> Result<Response, PageError> {
-    let (desk, found) = open(&mut context, scope::BILLING_WRITE).await?;
-    let hotel = found.hotel;
-    let company = found.id;
+    let (desk, Company { hotel, id: company, details, .. }) =
+        open(&mut context, scope::BILLING_WRITE).await?;
     let locale = context.locale;
     let account = context.find(&desk.call, GetAccount { hotel, company }).await?;
     let amount = |minor| format::amount(locale, minor, account.currency);
@@ -187,7 +185,7 @@ async fn record(mut context: PageContext, fields: Fields, is_refund: bool) -> Re
         }
     }
     let action = if is_refund { "desk-company-pay-out" } else { "desk-company-record-payment" };
-    let title = format!("{} · {}", text!(locale, action), found.details.name);
+    let title = format!("{} · {}", text!(locale, action), details.name);
     let credit = is_refund.then(|| amount(account.ages.credit));
     let page = PaymentPage { href: href(&desk, company), form: form.view(), credit };
     desk.show(&mut context, Section::Companies, &title, &page)

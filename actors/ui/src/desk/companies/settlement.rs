@@ -2,7 +2,8 @@
 
 use contracts::payments::HotelMethod;
 use contracts::reservations::{
-    BookingItem, BookingNumber, GetAccount, INVOICED_BOOKINGS_MAX, PaymentReference, Payout, SettleBookings,
+    BookingItem, BookingNumber, Company, GetAccount, INVOICED_BOOKINGS_MAX, PaymentReference, Payout,
+    SettleBookings,
 };
 use contracts::scope;
 use domain::input::{MethodCode, PositiveAmount};
@@ -44,9 +45,8 @@ template!(SettlementPage, "desk/companies/settlement.html");
 
 #[handler]
 pub(in crate::desk) async fn settle(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let (desk, found) = open(&mut context, scope::BILLING_WRITE).await?;
-    let hotel = found.hotel;
-    let company = found.id;
+    let (desk, Company { hotel, id: company, details, .. }) =
+        open(&mut context, scope::BILLING_WRITE).await?;
     let locale = context.locale;
     let account = context.find(&desk.call, GetAccount { hotel, company }).await?;
     let money = |minor| format::amount(locale, minor, account.currency);
@@ -98,7 +98,7 @@ pub(in crate::desk) async fn settle(mut context: PageContext, fields: Fields) ->
             return Ok(context.redirect_with(&href(&desk, company), tone, message));
         }
     }
-    let title = format!("{} · {}", text!(locale, "desk-company-settle"), found.details.name);
+    let title = format!("{} · {}", text!(locale, "desk-company-settle"), details.name);
     let due = (!ids.is_empty()).then(|| money(due));
     let page = SettlementPage { href: href(&desk, company), form: form.view(), due };
     desk.show(&mut context, Section::Companies, &title, &page)

@@ -1,24 +1,17 @@
 //! A company's statement and its commission for a period, to read and to print.
 
-use contracts::reservations::{
-    BookingCommission, BookingNumber, Company, GetCommission, GetStatement, Nights,
-};
+use contracts::reservations::{BookingCommission, Company, GetCommission, GetStatement, Nights};
 use contracts::scope;
-use domain::Date;
-use input::Input;
+use domain::{Currency, Date, Money};
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::account::{EntryRow, percent};
 use super::{href, open};
+use crate::desk::frame::links::Link;
+use crate::desk::frame::period::{self, Period};
 use crate::desk::frame::{Desk, Section};
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
-
-#[derive(Clone, Input)]
-struct Period {
-    from: Date,
-    to: Date,
-}
 
 #[derive(Serialize)]
 struct PeriodPage {
@@ -27,7 +20,7 @@ struct PeriodPage {
     /// The lines of the company's address.
     address: Vec<String>,
     /// `None` if the period is refused.
-    period: Option<String>,
+    period: Option<Nights>,
     statement: Option<StatementView>,
     commission: Option<CommissionView>,
 }
@@ -36,29 +29,19 @@ template!(PeriodPage, "desk/companies/statement.html");
 
 #[derive(Serialize)]
 struct StatementView {
-    opening: String,
+    opening: Money,
     entries: Vec<EntryRow>,
-    closing: String,
+    closing: Money,
 }
 
 #[derive(Serialize)]
 struct CommissionView {
-    rows: Vec<CommissionRow>,
-    nights: i64,
-    revenue: String,
-    amount: String,
-}
-
-#[derive(Serialize)]
-struct CommissionRow {
-    href: String,
-    number: String,
-    from: String,
-    to: String,
+    currency: Currency,
+    /// Each booking with its link and its percentage.
+    rows: Vec<(BookingCommission, Link, String)>,
     nights: u32,
-    revenue: String,
-    percent: String,
-    amount: String,
+    revenue: i64,
+    amount: i64,
 }
 
 #[handler]
@@ -74,13 +57,17 @@ pub(in crate::desk) async fn statement(
     let mut view = None;
     if let Some(period) = period {
         let request = GetStatement { hotel: company.hotel, company: company.id, period };
-        view = form.outcome(context.client().call(&desk.call, request).await)?.map(|found| StatementView {
-            opening: format::amount(locale, found.opening_balance, found.currency),
-            entries: found.entries.iter().map(|entry| EntryRow::new(locale, entry, today, false)).collect(),
-            closing: format::amount(locale, found.closing_balance(), found.currency),
+        view = form.outcome(context.client().call(&desk.call, request).await)?.map(|shown| StatementView {
+            opening: Money::new(shown.opening_balance, shown.currency),
+            closing: Money::new(shown.closing_balance(), shown.currency),
+            entries: shown
+                .entries
+                .into_iter()
+                .map(|entry| EntryRow::new(locale, entry, today, false))
+                .collect(),
         });
     }
-    let page = PeriodPage { statement: view, ..page(&context, &desk, &company, &form) };
+    let page = PeriodPage { statement: view, ..page(&desk, &company, &form) };
     desk.show(&mut context, Section::Companies, &text!(locale, "desk-company-statement"), &page)
 }
 
@@ -95,49 +82,38 @@ pub(in crate::desk) async fn commission(
     let mut view = None;
     if let Some(period) = period {
         let request = GetCommission { hotel: company.hotel, company: company.id, period };
-        view = form.outcome(context.client().call(&desk.call, request).await)?.map(|found| {
-            let amount = |minor| format::amount(locale, minor, found.currency);
-            let row = |one: &BookingCommission| CommissionRow {
-                href: desk.href(&format!("/bookings/{}", one.reservation)),
-                number: BookingNumber::from(one.reservation).to_string(),
-                from: format::day(locale, one.stay.0),
-                to: format::day(locale, one.stay.1),
-                nights: one.room_nights,
-                revenue: amount(one.room_revenue),
-                percent: percent(locale, one.percent),
-                amount: amount(one.amount),
+        view = form.outcome(context.client().call(&desk.call, request).await)?.map(|shown| {
+            let row = |one: &BookingCommission| {
+                (*one, Link::to_booking(&desk, one.reservation), percent(locale, one.percent))
             };
             CommissionView {
-                rows: found.bookings.iter().map(row).collect(),
-                nights: found.sum(|one| one.room_nights.into()),
-                revenue: amount(found.sum(|one| one.room_revenue)),
-                amount: amount(found.sum(|one| one.amount)),
+                currency: shown.currency,
+                rows: shown.bookings.iter().map(row).collect(),
+                nights: shown.bookings.iter().map(|one| one.room_nights).sum(),
+                revenue: shown.sum(|one| one.room_revenue),
+                amount: shown.sum(|one| one.amount),
             }
         });
     }
-    let page = PeriodPage { commission: view, ..page(&context, &desk, &company, &form) };
+    let page = PeriodPage { commission: view, ..page(&desk, &company, &form) };
     desk.show(&mut context, Section::Companies, &text!(locale, "desk-company-commission"), &page)
 }
 
 /// The period in the address; by default from the start of last month until today.
 fn read(context: &PageContext, fields: &Fields, today: Date) -> (Form<Period>, Option<Nights>) {
-    let first_of_month = |date: Date| Date::from(date.civil().first_of_month());
-    let usual = Period { from: first_of_month(first_of_month(today).plus_days(-1)), to: today };
-    let mut form = Form::showing(context, usual.clone());
-    let period = if fields.has("from") { form.read(fields) } else { Some(usual) };
+    let (form, period) =
+        period::read(context, fields, Period { from: period::month_before(today).from, to: today });
     (form, period.map(|Period { from, to }| Nights { from, to }))
 }
 
 /// The page without its table.
-fn page(context: &PageContext, desk: &Desk, company: &Company, form: &Form<Period>) -> PeriodPage {
-    let locale = context.locale;
+fn page(desk: &Desk, company: &Company, form: &Form<Period>) -> PeriodPage {
     let buyer = company.details.buyer();
-    let [from, to] = [form.value.from, form.value.to].map(|date| format::day(locale, date));
     PeriodPage {
         href: href(desk, company.id),
         form: form.view(),
         address: vec![buyer.name, buyer.address.street.clone(), buyer.address.town()],
-        period: form.is_valid().then(|| text!(locale, "desk-date-range", from = from, to = to)),
+        period: form.is_valid().then_some(Nights { from: form.value.from, to: form.value.to }),
         statement: None,
         commission: None,
     }

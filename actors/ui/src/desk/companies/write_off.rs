@@ -1,11 +1,13 @@
 //! The form that writes off an open item of a company.
 
-use contracts::reservations::{AccountEntry, CompanyWriteOffCreate, EntryNumber, GetAccount, WriteOffKind};
+use contracts::reservations::{
+    AccountEntry, Company, CompanyWriteOffCreate, EntryNumber, GetAccount, WriteOffKind,
+};
 use contracts::scope;
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::account::EntryRow;
+use super::account::entry_name;
 use super::{href, open};
 use crate::desk::frame::Section;
 use crate::kit::form::Choice;
@@ -25,9 +27,8 @@ pub(in crate::desk) async fn write_off(
     mut context: PageContext,
     fields: Fields,
 ) -> Result<Response, PageError> {
-    let (desk, found) = open(&mut context, scope::REFUNDS_WRITE).await?;
-    let hotel = found.hotel;
-    let company = found.id;
+    let (desk, Company { hotel, id: company, details, .. }) =
+        open(&mut context, scope::REFUNDS_WRITE).await?;
     let locale = context.locale;
     let account = context.find(&desk.call, GetAccount { hotel, company }).await?;
     let items = &account.open_items;
@@ -37,7 +38,7 @@ pub(in crate::desk) async fn write_off(
         form = Form::showing(&context, rest_of(item));
     }
     let choice = |item: &AccountEntry| {
-        let name = EntryRow::new(locale, item, account.today, false).text;
+        let name = entry_name(locale, item);
         Choice::new(item.number, format!("{name} · {}", format::amount(locale, item.open(), item.currency)))
     };
     form.offer("/entry_number", items.iter().map(choice));
@@ -49,7 +50,7 @@ pub(in crate::desk) async fn write_off(
             return Ok(context.redirect_with(&href(&desk, company), "", message));
         }
     }
-    let title = format!("{} · {}", text!(locale, "desk-company-write-off"), found.details.name);
+    let title = format!("{} · {}", text!(locale, "desk-company-write-off"), details.name);
     let page = WriteOffPage { href: href(&desk, company), form: form.view(), has_items: !items.is_empty() };
     desk.show(&mut context, Section::Companies, &title, &page)
 }
