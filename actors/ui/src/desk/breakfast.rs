@@ -32,13 +32,9 @@ struct BreakfastRow<'a> {
     door: Option<&'a str>,
     /// The guest's, or for housekeepers that of the room type.
     name: &'a str,
-    adults: u32,
-    children: u32,
-    cots: u32,
+    count: &'a HeadCount,
     meals: Option<String>,
     extras: Vec<String>,
-    requests: Option<&'a str>,
-    departs: bool,
     is_missing: bool,
 }
 
@@ -62,13 +58,9 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let rows = counts.iter().map(|count| BreakfastRow {
         door: place(count).map(|at| rooms[at].room.number.as_str()),
         name: count.occupant.as_ref().map_or(count.room_name.as_str(), |one| one.guest_name.as_str()),
-        adults: count.adults,
-        children: count.children,
-        cots: count.cots,
+        count,
         meals: meals(count).map(|plan| guest_texts::meals(locale, plan)),
         extras: count.extras.iter().map(|(name, quantity)| format!("{quantity}\u{a0}× {name}")).collect(),
-        requests: count.requests.as_deref(),
-        departs: count.is_last_night,
         is_missing: count.status == StayStatus::Expected && date <= desk.today,
     });
     let with_meals = counts.iter().filter(|count| meals(count).is_some());

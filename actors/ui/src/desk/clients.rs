@@ -1,6 +1,8 @@
 //! The hotel's API clients: its till, its accountant's software, its door locks and the like.
 
-use contracts::auth::{ListHotelClients, NewHotelClient, RevokeHotelClient, is_for_hotel_clients};
+use contracts::auth::{
+    ClientProfile, ListHotelClients, NewHotelClient, RevokeHotelClient, is_for_hotel_clients,
+};
 use contracts::scope;
 use input::{Input, Text};
 use poem::{Response, handler};
@@ -9,7 +11,7 @@ use serde::Serialize;
 use super::frame::{Desk, Section};
 use super::outcome;
 use crate::kit::form::Choice;
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
 
 /// The scopes that are offered first, each with the message that names its usual purpose.
 const PURPOSES: [(&str, &str); 6] = [
@@ -47,10 +49,9 @@ struct CreatedClient {
 
 #[derive(Serialize)]
 struct ListedClient {
-    id: String,
-    name: String,
+    #[serde(flatten)]
+    profile: ClientProfile,
     permissions: Vec<String>,
-    created_at: String,
     creator: Option<String>,
     is_own: bool,
 }
@@ -76,19 +77,17 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let mut offered: Vec<&str> = scope::ALL.into_iter().filter(|name| is_for_hotel_clients(name)).collect();
     offered.sort_by_key(|name| PURPOSES.iter().position(|(known, _)| known == name));
     form.offer("/scopes", offered.iter().map(|name| Choice::new(name, wording::permission(locale, name))));
-    let found = context.find(&desk.call, ListHotelClients { hotel }).await?;
+    let profiles = context.find(&desk.call, ListHotelClients { hotel }).await?;
     let names = context.client().call(&desk.call, contracts::users::ListStaff { hotel }).await?.names;
     let own = context.session.user.as_ref().and_then(|own| own.user.parse().ok());
-    let clients = found.into_iter().map(|client| ListedClient {
+    let clients = profiles.into_iter().map(|client| ListedClient {
         creator: names
             .iter()
             .find(|(user, _)| Some(*user) == client.created_by)
             .map(|(_, name)| name.clone()),
         is_own: client.created_by == own,
         permissions: client.scopes.iter().map(|name| wording::permission(locale, name)).collect(),
-        created_at: format::instant(locale, client.created_at, &desk.hotel.time_zone),
-        id: client.id,
-        name: client.name,
+        profile: client,
     });
     let page = ClientsPage {
         form: form.view(),
@@ -104,8 +103,7 @@ pub(super) async fn take_over(mut context: PageContext, fields: Fields) -> Resul
     let Chosen { client } = Form::of_button(&context, &fields)?;
     let desk = Desk::of(&mut context, scope::STAFF_WRITE).await?;
     let request = contracts::auth::TakeOverHotelClient { hotel: desk.hotel.id, client_id: client };
-    let done = context.client().call(&desk.call, request).await.map(|_| text!(context.locale, "desk-saved"));
-    outcome::redirect(&mut context, done, &desk.href("/clients"))
+    desk.act(&mut context, request, "desk-saved", &desk.href("/clients")).await
 }
 
 #[handler]

@@ -9,7 +9,7 @@ use poem::{Response, handler};
 use serde::Serialize;
 
 use super::frame::{Desk, Section};
-use super::{outcome, words};
+use super::words;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
 
 #[derive(Serialize)]
@@ -83,7 +83,7 @@ pub(super) async fn tasks(
     }
     let request = GetRooms::new(desk.hotel.id, tasks.iter().map(|task| task.room));
     let rooms = context.client().call(&desk.call, request).await?.rooms;
-    let of_feed = |tasks: &[FeedTask]| {
+    let feed_tasks = |tasks: &[FeedTask]| {
         let first = tasks.iter().find_map(|task| task.nights.each().next()).unwrap_or(desk.today);
         let arriving = tasks.iter().find(|task| task.kind == FeedTaskKind::Arriving);
         let arriving = arriving.and_then(|task| task.nights.span());
@@ -97,7 +97,7 @@ pub(super) async fn tasks(
             arriving: arriving.map(|nights| (nights.from.to_string(), nights.to.to_string())),
         })
     };
-    Ok(tasks.chunk_by(|one, next| one.feed == next.feed).filter_map(of_feed).collect())
+    Ok(tasks.chunk_by(|one, next| one.feed == next.feed).filter_map(feed_tasks).collect())
 }
 
 fn task_text(context: &PageContext, task: &FeedTask) -> String {
@@ -122,7 +122,5 @@ pub(super) async fn dismiss(mut context: PageContext, fields: Fields) -> Result<
     context.check_form(&fields)?;
     let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
     let request = DismissFeedTasks { hotel: desk.hotel.id, feed: context.param("feed")? };
-    let result =
-        context.client().call(&desk.call, request).await.map(|()| text!(context.locale, "desk-saved"));
-    outcome::redirect(&mut context, result, &desk.href(""))
+    desk.act(&mut context, request, "desk-saved", &desk.href("")).await
 }

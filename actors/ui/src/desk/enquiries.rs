@@ -1,8 +1,10 @@
 //! The enquiries that wait for an answer. Each leads to a new booking, or is dismissed.
 
-use contracts::reservations::{DismissEnquiries, ENQUIRIES_MAX, Enquiry, GetEnquiry, ListEnquiries};
+use contracts::reservations::{
+    DismissEnquiries, ENQUIRIES_MAX, Enquiry, EnquiryDetails, GetEnquiry, ListEnquiries,
+};
 use contracts::scope;
-use domain::EnquiryId;
+use domain::{Date, EnquiryId};
 use input::{Input, List};
 use language::Language;
 use poem::{Response, handler};
@@ -35,16 +37,12 @@ template!(EnquiriesPage<'_>, "desk/enquiries.html");
 #[derive(Serialize)]
 struct EnquiryRow<'a> {
     id: String,
-    name: &'a str,
-    /// Masked. The new booking has the whole address.
-    email: &'a str,
-    from: String,
-    to: String,
-    rooms: u32,
+    /// Its email address is masked. The new booking has the whole one.
+    details: &'a EnquiryDetails,
     guests: u32,
     room_type: Option<&'a str>,
     paragraphs: Vec<&'a str>,
-    sent_on: String,
+    sent_on: Date,
 }
 
 #[handler]
@@ -53,20 +51,16 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let locale = context.locale;
     let after = fields.one::<EnquiryId, EnquiryId>("after");
     let request = ListEnquiries { hotel: desk.hotel.id, after, limit: ROWS_MAX as u32 + 1 };
-    let found = context.find(&desk.call.masked(), request).await?;
-    let rows = found.iter().take(ROWS_MAX).map(|Enquiry { id, details, created_at, .. }| EnquiryRow {
+    let enquiries = context.find(&desk.call.masked(), request).await?;
+    let rows = enquiries.iter().take(ROWS_MAX).map(|Enquiry { id, details, created_at, .. }| EnquiryRow {
         id: id.to_string(),
-        name: &details.name,
-        email: &details.email,
-        from: format::day(locale, details.check_in),
-        to: format::day(locale, details.check_out),
-        rooms: details.rooms,
+        details,
         guests: details.guests(),
         room_type: details.room_type_id.map(|id| desk.room_type_name(id)),
         paragraphs: prose::paragraphs(details.message.as_deref().unwrap_or_default()),
-        sent_on: format::day(locale, format::today_in(*created_at, &desk.hotel.time_zone)),
+        sent_on: format::today_in(*created_at, &desk.hotel.time_zone),
     });
-    let next = (found.len() > ROWS_MAX).then(|| found[ROWS_MAX - 1].id.to_string());
+    let next = (enquiries.len() > ROWS_MAX).then(|| enquiries[ROWS_MAX - 1].id.to_string());
     let page = EnquiriesPage { rows: rows.collect(), next };
     desk.show(&mut context, Section::Enquiries, &text!(locale, "desk-enquiries"), &page)
 }
@@ -89,8 +83,8 @@ pub(super) async fn fill(
     fields: &mut Fields,
 ) -> Result<(), PageError> {
     let Some(enquiry) = fields.one::<EnquiryId, EnquiryId>("enquiry") else { return Ok(()) };
-    let found = context.attempt(&desk.call, GetEnquiry { hotel: desk.hotel.id, enquiry }).await?;
-    let Some(Enquiry { details, .. }) = form.outcome(found.map_err(group::Failure::Refused))? else {
+    let stored = context.client().call(&desk.call, GetEnquiry { hotel: desk.hotel.id, enquiry }).await;
+    let Some(Enquiry { details, .. }) = form.outcome(stored)? else {
         return Ok(());
     };
     let ages: Vec<_> = details.children.iter().map(u8::to_string).collect();

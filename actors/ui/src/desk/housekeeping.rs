@@ -6,18 +6,19 @@ use std::collections::BTreeMap;
 
 use contracts::reservations::{Condition, HeadCount, ListHeadCounts, RoomStatus, SetCondition};
 use contracts::scope;
-use domain::RoomId;
+use domain::{Date, RoomId};
 use input::Input;
 use poem::{Response, handler};
+use protocol::Timestamp;
 use serde::Serialize;
 
 use super::frame::{Desk, Section};
 use super::outcome;
-use crate::kit::{Fields, Form, PageContext, PageError, format, template, text};
+use crate::kit::{Fields, Form, PageContext, PageError, template, text};
 
 #[derive(Serialize)]
 struct HousekeepingPage<'a> {
-    date: String,
+    date: Date,
     rooms: Vec<RoomToClean<'a>>,
 }
 template!(HousekeepingPage<'_>, "desk/housekeeping.html");
@@ -33,11 +34,8 @@ struct RoomToClean<'a> {
     is_awaited: bool,
     has_minibar: bool,
     faults: Vec<&'a str>,
-    since: Option<String>,
-    /// Tonight's guests.
-    adults: u32,
-    children: u32,
-    cots: u32,
+    since: Option<Timestamp>,
+    tonight: Option<&'a HeadCount>,
 }
 
 #[derive(Clone, Input)]
@@ -55,19 +53,13 @@ pub(super) async fn show(mut context: PageContext) -> Result<Response, PageError
     let counts: BTreeMap<_, _> = counts?.into_iter().filter_map(|count| Some((count.room?, count))).collect();
     // Rooms that guests wait for come first, and then those that are empty.
     rooms.sort_by_key(|status| (status.is_out_of_order, !status.has_arrival, status.is_occupied));
-    let rooms =
-        rooms.iter().map(|status| row(&context, &desk, status, counts.get(&status.room.id))).collect();
-    let page = HousekeepingPage { date: format::day(context.locale, desk.today), rooms };
+    let rooms = rooms.iter().map(|status| row(&desk, status, counts.get(&status.room.id))).collect();
+    let page = HousekeepingPage { date: desk.today, rooms };
     let title = text!(context.locale, "desk-housekeeping");
     desk.show(&mut context, Section::Housekeeping, &title, &page)
 }
 
-fn row<'a>(
-    context: &PageContext,
-    desk: &'a Desk,
-    status: &'a RoomStatus,
-    tonight: Option<&HeadCount>,
-) -> RoomToClean<'a> {
+fn row<'a>(desk: &'a Desk, status: &'a RoomStatus, tonight: Option<&'a HeadCount>) -> RoomToClean<'a> {
     let RoomStatus { room, has_arrival, is_occupied, .. } = status;
     let set = &room.condition_set;
     let is_of_today = set.date == desk.today && status.condition == room.condition;
@@ -87,11 +79,8 @@ fn row<'a>(
         is_awaited: *has_arrival && (!is_occupied || status.has_departure),
         has_minibar: (*is_occupied || status.has_departure) && desk.hotel.minibar_articles().next().is_some(),
         faults: room.faults.iter().map(|fault| fault.description.as_str()).collect(),
-        adults: tonight.map_or(0, |count| count.adults),
-        children: tonight.map_or(0, |count| count.children),
-        cots: tonight.map_or(0, |count| count.cots),
-        since: is_of_today
-            .then(|| format::deadline(context.locale, set.at, &desk.hotel.time_zone, context.hotel_now)),
+        since: is_of_today.then_some(set.at),
+        tonight,
     }
 }
 
@@ -99,10 +88,8 @@ fn row<'a>(
 pub(super) async fn set_condition(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let NewCondition { room, condition } = Form::of_button(&context, &fields)?;
     let desk = Desk::of(&mut context, scope::ROOMS_WRITE).await?;
-    let set = context
-        .client()
-        .call(&desk.call, SetCondition { hotel: desk.hotel.id, room, condition, expect: None })
-        .await;
+    let command = SetCondition { hotel: desk.hotel.id, room, condition, expect: None };
+    let set = context.client().call(&desk.call, command).await;
     let notice = match condition {
         Condition::Dirty => "housekeeping-now-dirty",
         Condition::Clean => "housekeeping-now-clean",

@@ -3,7 +3,7 @@
 use contracts::reservations::{BookingNumber, ErasureObstacle, GuestRecord, GuestReservation, Payer};
 use contracts::scope;
 use contracts::users::PrivacyRequest;
-use domain::ReservationId;
+use domain::{Date, ReservationId};
 use input::Input;
 use personal_data::{Kept, KeptKind, Obstacle, Records};
 use poem::{Response, handler};
@@ -61,8 +61,8 @@ struct FoundBooking {
     hotel: String,
     number: String,
     name: String,
-    arrival: String,
-    departure: String,
+    arrival: Date,
+    departure: Date,
     has_invoice: bool,
 }
 
@@ -134,7 +134,7 @@ fn found_data(locale: Locale, records: &Records, name: Option<String>) -> FoundD
             .guests()
             .map(|one| (guest_href(&one.record), one.record.details.name.clone()))
             .collect(),
-        bookings: records.reservations().chain(records.rooms()).map(|one| booking(locale, one)).collect(),
+        bookings: records.reservations().chain(records.rooms()).map(booking).collect(),
         enquiries: records.enquiries().iter().map(|one| one.details.name.clone()).collect(),
         obstacles: records.obstacles().into_iter().map(|one| obstacle(locale, one)).collect(),
     }
@@ -144,18 +144,15 @@ fn guest_href(record: &GuestRecord) -> String {
     format!("/desk/{}/guests/{}", record.hotel, record.id)
 }
 
-fn booking(
-    locale: Locale,
-    GuestReservation { reservation, hotel_name, rooms, .. }: &GuestReservation,
-) -> FoundBooking {
+fn booking(GuestReservation { reservation, hotel_name, rooms, .. }: &GuestReservation) -> FoundBooking {
     let payer = rooms.first().map_or(Payer::Booker, |stay| Payer::Guest(*stay));
     FoundBooking {
         href: format!("/desk/{}/bookings/{}", reservation.hotel, reservation.id),
         hotel: hotel_name.clone(),
         number: BookingNumber::from(reservation.id).to_string(),
         name: reservation.name_of_payer(payer).to_owned(),
-        arrival: format::day(locale, reservation.dates().check_in()),
-        departure: format::day(locale, reservation.departure()),
+        arrival: reservation.dates().check_in(),
+        departure: reservation.departure(),
         has_invoice: reservation.has_invoice(),
     }
 }

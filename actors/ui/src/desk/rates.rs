@@ -8,7 +8,7 @@ use contracts::reservations::{
     Nights, SetCalendar, UndoCalendarChange,
 };
 use contracts::scope;
-use domain::{Date, RoomType, RoomTypeId};
+use domain::{Date, DayRestrictions, RoomType, RoomTypeId};
 use futures::future::join_all;
 use input::{Input, Int};
 use poem::{Response, handler};
@@ -17,7 +17,6 @@ use serde::Serialize;
 use self::edit::{Edit, RangeChange};
 use self::log::LoggedChange;
 use super::frame::{Desk, Section};
-use super::outcome;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
 
 /// The nights on the page.
@@ -41,9 +40,9 @@ struct Undo {
 
 #[derive(Serialize)]
 struct RatesPage<'a> {
-    from: String,
-    before: String,
-    after: String,
+    from: Date,
+    before: Date,
+    after: Date,
     currency: String,
     days: Vec<RateDay>,
     rooms: Vec<RoomRates<'a>>,
@@ -55,7 +54,7 @@ template!(RatesPage<'_>, "desk/rates.html");
 
 #[derive(Serialize)]
 struct RateDay {
-    iso: String,
+    date: Date,
     /// The month where one begins, and otherwise the weekday.
     label: String,
     day: i8,
@@ -77,14 +76,14 @@ struct RoomRates<'a> {
 
 #[derive(Serialize)]
 struct RateNight {
-    /// Negative on a night that is oversold.
-    left: i64,
+    left: u32,
+    oversold: u32,
     rooms: u32,
     closed: bool,
     new_rooms: bool,
     min_stay: u8,
-    no_arrival: bool,
-    no_departure: bool,
+    closed_to_arrival: bool,
+    closed_to_departure: bool,
     new_rules: bool,
 }
 
@@ -98,11 +97,8 @@ struct PlanPrices<'a> {
 struct PlanPrice {
     amount: String,
     new: bool,
-    closed: bool,
-    min_stay: u8,
-    max_stay: Option<u8>,
-    no_arrival: bool,
-    no_departure: bool,
+    #[serde(flatten)]
+    restrictions: DayRestrictions,
 }
 
 /// How many nights of how many room types change.
@@ -180,7 +176,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         });
     }
     let days = (0..NIGHTS).map(|day| from.plus_days(day)).map(|day| RateDay {
-        iso: day.to_string(),
+        date: day,
         label: if day == from || day.civil().day() == 1 {
             format::month(locale, day)
         } else {
@@ -191,9 +187,9 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         today: day == desk.today,
     });
     let page = RatesPage {
-        from: from.to_string(),
-        before: from.plus_days(-NIGHTS).to_string(),
-        after: from.plus_days(NIGHTS).to_string(),
+        from,
+        before: from.plus_days(-NIGHTS),
+        after: from.plus_days(NIGHTS),
         currency: desk.hotel.currency.to_string(),
         days: days.collect(),
         rooms,
@@ -238,13 +234,14 @@ fn room_rates<'a>(
         |night: &CalendarNight| edit.map_or_else(|| night.clone(), |edit| edit.applied(desk, room, night));
     let pairs: Vec<_> = calendar.iter().map(|night| (night, applied(night))).collect();
     let nights = pairs.iter().map(|((_, old, _), (_, new, _))| RateNight {
-        left: i64::from(new.rooms.unwrap_or(room.rooms)) - i64::from(new.taken),
+        left: new.rooms.unwrap_or(room.rooms).saturating_sub(new.taken),
+        oversold: new.taken.saturating_sub(new.rooms.unwrap_or(room.rooms)),
         rooms: new.rooms.unwrap_or(room.rooms),
         closed: new.stop_sell,
         new_rooms: old.rooms != new.rooms || old.stop_sell != new.stop_sell,
         min_stay: new.min_stay,
-        no_arrival: new.closed_to_arrival,
-        no_departure: new.closed_to_departure,
+        closed_to_arrival: new.closed_to_arrival,
+        closed_to_departure: new.closed_to_departure,
         new_rules: (old.min_stay, old.closed_to_arrival, old.closed_to_departure)
             != (new.min_stay, new.closed_to_arrival, new.closed_to_departure),
     });
@@ -254,19 +251,15 @@ fn room_rates<'a>(
             PlanPrice {
                 amount: format::amount_short(context.locale, new_prices[index].1, desk.hotel.currency),
                 new: old_prices[index] != new_prices[index] || old.restrictions_of(plan.id) != own,
-                closed: own.closed,
-                min_stay: own.min_stay,
-                max_stay: own.max_stay,
-                no_arrival: own.closed_to_arrival,
-                no_departure: own.closed_to_departure,
+                restrictions: own,
             }
         });
         PlanPrices { name: &plan.name, prices: prices.collect() }
     });
     let nights: Vec<_> = nights.collect();
-    let has_rules = nights
-        .iter()
-        .any(|night| night.min_stay > 1 || night.no_arrival || night.no_departure || night.new_rules);
+    let has_rules = nights.iter().any(|night| {
+        night.min_stay > 1 || night.closed_to_arrival || night.closed_to_departure || night.new_rules
+    });
     RoomRates {
         id: room.id.to_string(),
         name: &room.name,
@@ -282,7 +275,7 @@ fn room_rates<'a>(
 pub(super) async fn undo(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let Undo { from, number } = Form::of_button(&context, &fields)?;
     let desk = Desk::of(&mut context, scope::RATES_WRITE).await?;
-    let undone = context.client().call(&desk.call, UndoCalendarChange { hotel: desk.hotel.id, number }).await;
-    let done = undone.map(|()| text!(context.locale, "desk-calendar-change-undone"));
-    outcome::redirect(&mut context, done, &desk.href(&format!("/rates?from={from}")))
+    let command = UndoCalendarChange { hotel: desk.hotel.id, number };
+    desk.act(&mut context, command, "desk-calendar-change-undone", &desk.href(&format!("/rates?from={from}")))
+        .await
 }

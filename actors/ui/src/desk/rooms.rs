@@ -1,8 +1,8 @@
 //! The numbered rooms of the hotel, and their periods out of order.
 
 use contracts::reservations::{
-    AddOutage, AddRooms, EndOutage, GetCalendar, GetChartRows, GetFeedKey, GetRooms, Nights, OutageInput,
-    Refusal, RemoveRoom, ReplaceFeedKey, RoomInput, RoomStatus, UpdateRoom,
+    AddOutage, AddRooms, EndOutage, GetCalendar, GetChartRows, GetFeedKey, GetRooms, Nights, Outage,
+    OutageInput, Refusal, RemoveRoom, ReplaceFeedKey, RoomInput, RoomStatus, UpdateRoom,
 };
 use contracts::scope;
 use domain::{Date, RoomId, RoomTypeId};
@@ -12,7 +12,7 @@ use poem::{Response, handler};
 use serde::Serialize;
 
 use super::frame::{Desk, Section};
-use super::{outcome, words};
+use super::words;
 use crate::kit::form::Choice;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
 use crate::parts::hotel::rooms::numbers;
@@ -65,8 +65,7 @@ pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Res
             let count = text!(locale, "rooms", rooms = added.len() as i64);
             let notice =
                 with_counts(&context, &desk, text!(locale, "desk-count-added", count = count)).await?;
-            context.flash("", notice);
-            return Ok(context.redirect(&desk.href("/rooms")));
+            return Ok(context.redirect_with(&desk.href("/rooms"), "", notice));
         }
     }
     let all = desk.rooms(&context).await?;
@@ -104,20 +103,12 @@ struct RoomPage<'a> {
     details: FormView,
     new_outage: FormView,
     is_occupied: bool,
-    outages: Vec<OutageEntry<'a>>,
+    /// Each with the words for its nights, and whether it can still be ended.
+    outages: Vec<(&'a Outage, String, bool)>,
     /// `None` for staff other than managers: it is secret.
     calendar_url: Option<String>,
 }
 template!(RoomPage<'_>, "desk/room.html");
-
-#[derive(Serialize)]
-struct OutageEntry<'a> {
-    nights: String,
-    reason: &'a str,
-    entered: String,
-    /// The first night, unless the period is over.
-    open_from: Option<String>,
-}
 
 /// A room. The name of the button selects the form that was posted.
 #[handler]
@@ -126,8 +117,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let room: RoomId = context.param("room")?;
     let hotel = desk.hotel.id;
     let client = context.client().clone();
-    let found = client.call(&desk.call, GetRooms::new(hotel, [room])).await?.rooms.pop();
-    let RoomStatus { room: stored, is_occupied, .. } = found.ok_or(PageError::NotFound)?;
+    let listed = client.call(&desk.call, GetRooms::new(hotel, [room])).await?.rooms.pop();
+    let RoomStatus { room: stored, is_occupied, .. } = listed.ok_or(PageError::NotFound)?;
     let locale = context.locale;
     let href = desk.href(&format!("/rooms/{room}"));
     let mut outage =
@@ -136,66 +127,43 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         Form::showing(&context, RoomInput { number: stored.number.clone(), room_type: stored.room_type });
     details.set_version(stored.version);
     details.offer("/room_type_id", desk.hotel.room_types.iter().map(|one| Choice::new(one.id, &one.name)));
-    let mut done = None;
     if fields.has("reopen") {
         let OutageToEnd { from } = Form::of_button(&context, &fields)?;
-        let ended = client.call(&desk.call, EndOutage { hotel, room, from, expect: None }).await;
-        return outcome::redirect(
-            &mut context,
-            ended.map(|_| text!(locale, "desk-room-back-in-service")),
-            &href,
-        );
+        let command = EndOutage { hotel, room, from, expect: None };
+        return desk.act(&mut context, command, "desk-room-back-in-service", &href).await;
     } else if context.is_posted() && fields.has("replace") {
         context.check_form(&fields)?;
-        let replaced = client.call(&desk.call, ReplaceFeedKey { hotel, room }).await;
-        return outcome::redirect(
-            &mut context,
-            replaced.map(|_| text!(locale, "desk-calendar-address-replaced")),
-            &href,
-        );
+        let command = ReplaceFeedKey { hotel, room };
+        return desk.act(&mut context, command, "desk-calendar-address-replaced", &href).await;
     } else if fields.has("close") {
         if let Some(OutageInput { from, to, reason }) = outage.submitted(&context, &fields)? {
-            let request = AddOutage { hotel, room, nights: Nights { from, to }, reason, expect: None };
+            let nights = Nights { from, to };
+            let request = AddOutage { hotel, room, nights, reason, expect: None };
             let added = client.call(&outage.keyed(&context, &desk.call), request).await;
             if is_done(&context, &mut outage, "/to", added)? {
-                let overbooked =
-                    first_overbooked(&context, &desk, stored.room_type, Nights { from, to }).await?;
-                let (tone, notice) = match overbooked {
-                    Some(night) => (
-                        "heed",
-                        overbooking_notice(&context, &desk, stored.room_type, Nights { from: night, to })
-                            .await?,
-                    ),
-                    None => ("", text!(locale, "desk-room-out-of-order")),
-                };
+                let (tone, notice) = outage_notice(&context, &desk, stored.room_type, nights).await?;
                 return Ok(context.redirect_with(&href, tone, notice));
             }
         }
     } else if let Some(RoomInput { number, room_type }) = details.submitted(&context, &fields)? {
         let call = details.keyed(&context, &desk.call);
         let expect = details.opened_with();
-        let (result, success) = if fields.has("remove") {
-            (
-                client.call(&call, RemoveRoom { hotel, room, expect: None }).await,
-                ("desk-room-removed", desk.href("/rooms")),
-            )
+        let (result, done, next) = if fields.has("remove") {
+            let removed = client.call(&call, RemoveRoom { hotel, room, expect: None }).await;
+            (removed, "desk-room-removed", desk.href("/rooms"))
         } else {
             let request =
                 UpdateRoom { hotel, room, expect, number: Some(number), room_type: Some(room_type) };
-            (client.call(&call, request).await.map(drop), ("desk-saved", href.clone()))
+            (client.call(&call, request).await.map(drop), "desk-saved", href.clone())
         };
-        done = is_done(&context, &mut details, "/number", result)?.then_some(success);
+        if is_done(&context, &mut details, "/number", result)? {
+            let notice = with_counts(&context, &desk, text!(locale, done)).await?;
+            return Ok(context.redirect_with(&next, "", notice));
+        }
     }
-    if let Some((done, next)) = done {
-        let notice = with_counts(&context, &desk, text!(locale, done)).await?;
-        return Ok(context.redirect_with(&next, "", notice));
-    }
-    let outages = stored.outages.iter().rev().map(|outage| OutageEntry {
-        nights: words::nights(&context, outage.nights),
-        reason: &outage.reason,
-        entered: format::day(locale, outage.signature.date),
-        open_from: (outage.nights.to >= desk.today).then(|| outage.nights.from.to_string()),
-    });
+    let outages = stored.outages.iter().rev();
+    let outages = outages
+        .map(|outage| (outage, words::nights(&context, outage.nights), outage.nights.to >= desk.today));
     let mut calendar_url = None;
     if desk.role.may(scope::FEEDS_READ) {
         let key = client.call(&desk.call, GetFeedKey { hotel, room }).await?;
@@ -210,40 +178,27 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         outages: outages.collect(),
         calendar_url,
     };
-    desk.show(
-        &mut context,
-        Section::Chart,
-        &text!(locale, "desk-room-number", number = &stored.number),
-        &page,
-    )
+    let title = text!(locale, "desk-room-number", number = &stored.number);
+    desk.show(&mut context, Section::Chart, &title, &page)
 }
 
-/// The first of these nights on which a room type is on sale, and has more rooms taken than exist.
-async fn first_overbooked(
+/// The tone and the text of the notice after an outage. It names the first night on which the room type is on sale and has more rooms
+/// taken than exist, and the guests who have no room.
+async fn outage_notice(
     context: &PageContext,
     desk: &Desk,
     room_type: RoomTypeId,
     nights: Nights,
-) -> Result<Option<Date>, PageError> {
-    let usual = desk.hotel.room_types.iter().find(|one| one.id == room_type).map_or(0, |one| one.rooms);
-    let calendar =
-        context.client().call(&desk.call, GetCalendar { hotel: desk.hotel.id, room_type, nights }).await?;
-    let found =
-        calendar.iter().find(|(_, night, _)| (1..night.taken).contains(&night.rooms.unwrap_or(usual)));
-    Ok(found.map(|(date, ..)| *date))
-}
-
-/// Says that the first of these nights is overbooked, and names the guests who have no room.
-async fn overbooking_notice(
-    context: &PageContext,
-    desk: &Desk,
-    room_type: RoomTypeId,
-    Nights { from, to }: Nights,
-) -> Result<String, PageError> {
+) -> Result<(&'static str, String), PageError> {
+    let hotel = desk.hotel.id;
     let locale = context.locale;
-    let nights = Nights { from, to: to.min(from.plus_days(NOTICE_NIGHTS_MAX - 1)) };
-    let request =
-        GetChartRows { hotel: desk.hotel.id, nights, rooms: Vec::new(), room_types: vec![room_type] };
+    let usual = desk.hotel.room_types.iter().find(|one| one.id == room_type).map_or(0, |one| one.rooms);
+    let calendar = context.client().call(&desk.call, GetCalendar { hotel, room_type, nights }).await?;
+    let overbooked =
+        calendar.iter().find(|(_, night, _)| (1..night.taken).contains(&night.rooms.unwrap_or(usual)));
+    let Some(&(from, ..)) = overbooked else { return Ok(("", text!(locale, "desk-room-out-of-order"))) };
+    let nights = Nights { from, to: nights.to.min(from.plus_days(NOTICE_NIGHTS_MAX - 1)) };
+    let request = GetChartRows { hotel, nights, rooms: Vec::new(), room_types: vec![room_type] };
     let bars = context.client().call(&desk.call, request).await?.bars;
     let mut names: Vec<_> =
         bars.iter().filter(|bar| bar.option_until.is_none()).map(|bar| bar.guest_name.as_str()).collect();
@@ -253,9 +208,10 @@ async fn overbooking_notice(
     }
     let notice = text!(locale, "desk-outage-overbooked", date = format::day(locale, from));
     if names.is_empty() {
-        return Ok(notice);
+        return Ok(("heed", notice));
     }
-    Ok(format!("{notice} {}", text!(locale, "desk-outage-without-room", names = names.join(", "))))
+    let without_room = text!(locale, "desk-outage-without-room", names = names.join(", "));
+    Ok(("heed", format!("{notice} {without_room}")))
 }
 
 /// Whether a command succeeded. If stays prevent it, the reason is above the form, and any other reason is beside `field`.
@@ -269,10 +225,8 @@ fn is_done<T: Record + Clone, V>(
         return Ok(form.outcome_beside(field, result)?.is_some());
     };
     let locale = context.locale;
-    form.fail(
-        text!(locale, "form-failed"),
-        text!(locale, "desk-room-in-use", date = format::day(locale, night)),
-    );
+    let why = text!(locale, "desk-room-in-use", date = format::day(locale, night));
+    form.fail(text!(locale, "form-failed"), why);
     Ok(false)
 }
 
@@ -285,13 +239,14 @@ async fn with_counts(context: &PageContext, desk: &Desk, done: String) -> Result
         let doors = all.iter().filter(|status| status.room.room_type == own.id).count() as u32;
         let has_fallen = desk.hotel.room_types.iter().any(|old| old.id == own.id && old.rooms > own.rooms);
         if has_fallen || doors > own.rooms {
-            sentences.push(text!(
+            let sentence = text!(
                 context.locale,
                 "desk-rooms-on-sale",
                 name = &own.name,
                 rooms = own.rooms,
                 doors = doors
-            ));
+            );
+            sentences.push(sentence);
         }
     }
     Ok(context.locale.language.join_sentences(&sentences))

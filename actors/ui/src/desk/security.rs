@@ -3,20 +3,21 @@
 use contracts::events::{
     ListSecurityEntries, LoggedRole, RecordSecurityEntry, SecurityEntry, SecurityFilter, SecurityKind,
 };
-use contracts::reservations::BookingNumber;
 use contracts::scope;
-use domain::ReservationId;
+use domain::Money;
 use input::{Input, Text};
 use language::Language;
 use poem::{Response, handler};
+use protocol::Timestamp;
 use serde::Serialize;
 use use_cases::authors::Authors;
 
 use super::books::adjustments::client_names;
+use super::frame::links::Link;
 use super::frame::{Desk, Section};
 use super::staff;
 use crate::kit::text::messages;
-use crate::kit::{Fields, Locale, PageContext, PageError, escape, format, template, text};
+use crate::kit::{Fields, Locale, PageContext, PageError, escape, template, text};
 
 /// The entries on a page.
 const LISTED_MAX: u16 = 100;
@@ -45,16 +46,15 @@ template!(SecurityLogPage, "desk/security.html");
 
 #[derive(Serialize)]
 struct LogRow {
-    at: String,
+    at: Timestamp,
     person: String,
     /// The query that lists this person's actions.
     of_person: String,
     action: String,
     /// The colleague and the role or the client that it concerns, or the number of people.
     details: Vec<String>,
-    /// The number and the address of its booking.
-    booking: Option<(String, String)>,
-    amount: Option<String>,
+    booking: Option<Link>,
+    amount: Option<Money>,
 }
 
 #[handler]
@@ -67,13 +67,13 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let filter = SecurityFilter { kind, actor: by.clone(), user: None, hotel: Some(hotel) };
     let request =
         ListSecurityEntries { before: context.unseal(&fields, "before"), limit: LISTED_MAX, filter };
-    let found = context.find(&desk.call, request).await?;
+    let log = context.find(&desk.call, request).await?;
 
     let concerned: Vec<String> =
-        found.entries.iter().filter_map(|entry| Some(entry.action.user?.to_string())).collect();
+        log.entries.iter().filter_map(|entry| Some(entry.action.user?.to_string())).collect();
     let mut people: Vec<&str> =
-        found.entries.iter().filter_map(|entry| entry.action.actor.as_deref()).collect();
-    people.extend(found.entries.iter().filter_map(|entry| entry.action.client_id.as_deref()));
+        log.entries.iter().filter_map(|entry| entry.action.actor.as_deref()).collect();
+    people.extend(log.entries.iter().filter_map(|entry| entry.action.client_id.as_deref()));
     // Not the filter's id: anybody can type that of a client that has nothing to do with this hotel.
     let clients = client_names(&context, people.clone()).await?;
     people.extend(concerned.iter().map(String::as_str).chain(by.as_deref()));
@@ -86,10 +86,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let query = |by: &str| format!("?kind={kind}&by={}", escape(by));
     let row = |SecurityEntry { action, count, .. }: &SecurityEntry| {
         let actor = action.actor.as_deref().unwrap_or_default();
-        let link =
-            |id: ReservationId| (BookingNumber::from(id).to_string(), desk.href(&format!("/bookings/{id}")));
         LogRow {
-            at: format::instant(locale, action.at, &desk.hotel.time_zone),
+            at: action.at,
             person: name(actor),
             of_person: query(actor),
             action: words(locale, action.kind).unwrap_or_else(|| action.kind.as_str().to_owned()),
@@ -97,14 +95,14 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
                 .into_iter()
                 .chain(action.client_id.as_deref().map(name))
                 .collect(),
-            booking: action.reservation().map(link),
-            amount: action.money().map(|amount| format::money(locale, amount)),
+            booking: action.reservation().map(|id| Link::to_booking(&desk, id)),
+            amount: action.money(),
         }
     };
     let mut kinds: Vec<_> =
         SecurityKind::ALL.iter().filter_map(|one| Some((one.as_str(), words(locale, *one)?))).collect();
     kinds.sort_by_cached_key(|(_, label)| language::folded(label));
-    let next = found.next.map(|next| {
+    let next = log.next.map(|next| {
         let position = context.site.dependencies.sessions.seal(&next, None);
         format!("{}&before={position}", query(by.as_deref().unwrap_or_default()))
     });
@@ -112,7 +110,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         kinds,
         kind,
         person: by.as_deref().map(|by| (by.to_owned(), name(by))),
-        rows: found.entries.iter().map(row).collect(),
+        rows: log.entries.iter().map(row).collect(),
         next,
     };
     desk.show(&mut context, Section::Security, &text!(locale, "desk-security"), &page)

@@ -53,10 +53,8 @@ template!(StaffPage<'_>, "desk/staff.html");
 #[derive(Serialize)]
 struct Colleague<'a> {
     user: String,
-    name: &'a str,
-    email: &'a str,
+    account: &'a StaffMember,
     role: &'static str,
-    two_step: bool,
     own: bool,
     /// The access that ends with the role.
     access: Vec<String>,
@@ -81,14 +79,10 @@ pub(super) fn label(locale: Locale, role: HotelRole) -> String {
 /// The clients that a member has made, and the hotel's mails if they go to that member.
 fn access_of(locale: Locale, desk: &Desk, member: &StaffMember, clients: &[ClientProfile]) -> Vec<String> {
     let made = clients.iter().filter(|client| client.created_by == Some(member.user));
-    let mails = desk
-        .hotel
-        .email
-        .as_ref()
-        .filter(|email| domain::email::key(email) == domain::email::key(&member.email));
-    let mails = mails
-        .filter(|_| member.role.may(scope::RESERVATIONS_READ))
-        .map(|email| text!(locale, "desk-access-mails", email = email));
+    let is_own = |email: &&String| domain::email::key(email) == domain::email::key(&member.email);
+    let email =
+        desk.hotel.email.as_ref().filter(is_own).filter(|_| member.role.may(scope::RESERVATIONS_READ));
+    let mails = email.map(|email| text!(locale, "desk-access-mails", email = email));
     made.map(|client| text!(locale, "desk-access-client", name = &client.name)).chain(mails).collect()
 }
 
@@ -128,29 +122,26 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         if form.outcome_beside("/email", sent)?.is_some() {
             let sent = text!(locale, "desk-invitation-sent", email = &email);
             let (tone, sent) = super::words::mailed(&context, &email, sent);
-            context.flash(tone, sent);
-            return Ok(context.redirect(&desk.href("/staff")));
+            return Ok(context.redirect_with(&desk.href("/staff"), tone, sent));
         }
     }
     form.offer("/role", HotelRole::ALL.map(|role| Choice::new(role.as_str(), label(locale, role))));
-    let found = context.client().call(&desk.call, ListStaff { hotel }).await?;
+    let staff = context.client().call(&desk.call, ListStaff { hotel }).await?;
     let clients = context.find(&desk.call, ListHotelClients { hotel }).await?;
     let is_own = |user: UserId| context.session.user.as_ref().is_some_and(|own| own.user == user.to_string());
-    let members = found.members.iter().map(|member| Colleague {
+    let members = staff.members.iter().map(|member| Colleague {
         user: member.user.to_string(),
-        name: &member.name,
-        email: &member.email,
+        account: member,
         role: member.role.as_str(),
-        two_step: member.two_step,
         own: is_own(member.user),
         access: access_of(locale, &desk, member, &clients),
     });
-    let invitations = found.invitations.iter().map(|invitation| Invited {
+    let invitations = staff.invitations.iter().map(|invitation| Invited {
         email: &invitation.email,
         role: label(locale, invitation.role),
         until: format::deadline(locale, invitation.expires_at, &desk.hotel.time_zone, context.now),
     });
-    let who = |user: UserId| match found.members.iter().find(|member| member.user == user) {
+    let who = |user: UserId| match staff.members.iter().find(|member| member.user == user) {
         Some(member) => format!("{} · {}", member.email, label(locale, member.role)),
         None if is_own(user) => text!(locale, "desk-staff-name-own"),
         None => text!(locale, "desk-staff-name-other"),
@@ -164,7 +155,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
             .filter(|client| client.created_by.is_none())
             .map(|client| client.name.as_str())
             .collect(),
-        names: found.names.iter().map(|(user, name)| (user.to_string(), name.as_str(), who(*user))).collect(),
+        names: staff.names.iter().map(|(user, name)| (user.to_string(), name.as_str(), who(*user))).collect(),
     };
     desk.show(&mut context, Section::Staff, &text!(locale, "desk-staff"), &page)
 }
@@ -185,9 +176,8 @@ pub(super) async fn change_role(mut context: PageContext, fields: Fields) -> Res
 pub(super) async fn rename(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let NewName { user, name } = Form::of_button(&context, &fields)?;
     let desk = Desk::of(&mut context, scope::STAFF_WRITE).await?;
-    let set = context.client().call(&desk.call, SetStaffName { hotel: desk.hotel.id, user, name }).await;
-    let done = text!(context.locale, "desk-staff-name-changed");
-    outcome::redirect(&mut context, set.map(|()| done), &desk.href("/staff"))
+    let command = SetStaffName { hotel: desk.hotel.id, user, name };
+    desk.act(&mut context, command, "desk-staff-name-changed", &desk.href("/staff")).await
 }
 
 /// Takes the role away from a member, or takes back an invitation.
@@ -195,20 +185,14 @@ pub(super) async fn rename(mut context: PageContext, fields: Fields) -> Result<R
 pub(super) async fn remove(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let Removal { user, email } = Form::of_button(&context, &fields)?;
     let desk = Desk::of(&mut context, scope::STAFF_WRITE).await?;
-    let client = context.client();
-    let call = &desk.call;
     let hotel = desk.hotel.id;
-    let (removed, done) = match user {
-        Some(user) => {
-            let done =
-                with_ended(&context, &desk, (user, None), text!(context.locale, "desk-role-revoked")).await?;
-            (client.call(call, RemoveStaff { hotel, user }).await, done)
-        }
-        None => (
-            client.call(call, RevokeInvitation { hotel, email }).await,
-            text!(context.locale, "desk-invitation-revoked"),
-        ),
+    let back = desk.href("/staff");
+    let Some(user) = user else {
+        return desk
+            .act(&mut context, RevokeInvitation { hotel, email }, "desk-invitation-revoked", &back)
+            .await;
     };
-    let done = removed.map(|()| done);
-    outcome::redirect(&mut context, done, &desk.href("/staff"))
+    let done = with_ended(&context, &desk, (user, None), text!(context.locale, "desk-role-revoked")).await?;
+    let removed = context.client().call(&desk.call, RemoveStaff { hotel, user }).await;
+    outcome::redirect(&mut context, removed.map(|()| done), &back)
 }

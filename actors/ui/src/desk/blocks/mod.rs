@@ -5,9 +5,9 @@ pub(super) mod guest_link;
 pub(super) mod rooming_list;
 
 use contracts::reservations::{
-    Block, BlockRooms, BlockStatus, CompanyPays, GetBlock, GetBlockExposure, GetCompany, GetRooms,
-    ListBlockReservations, ListBlocks, Position, ReleaseBlock, Reservation, RoomNights, State, Stay,
-    StayState,
+    Block, BlockDetails, BlockRooms, BlockStatus, CompanyPays, GetBlock, GetBlockExposure, GetCompany,
+    GetRooms, ListBlockReservations, ListBlocks, Position, ReleaseBlock, Reservation, RoomNights, State,
+    Stay, StayState,
 };
 use contracts::scope;
 use domain::{BlockId, Date, ReservationId, RoomType, StayDates};
@@ -16,7 +16,7 @@ use poem::{Response, handler};
 use serde::Serialize;
 
 use super::frame::{Desk, Section};
-use super::{outcome, words};
+use super::words;
 use crate::kit::{Fields, Form, Locale, PageContext, PageError, format, template, text};
 
 /// The blocks on a page.
@@ -46,9 +46,9 @@ template!(BlocksPage, "desk/blocks/list.html");
 struct BlockRow {
     href: String,
     name: String,
-    dates: String,
+    dates: StayDates,
     status: (String, &'static str),
-    cut_off: String,
+    cut_off: Date,
     pick_up: String,
 }
 
@@ -64,13 +64,12 @@ pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Res
     let hotel = desk.hotel.id;
     let after = end.zip(after).or(first);
     let limit = BLOCKS_MAX as u32 + 1;
-    let found = context
-        .find(&desk.call, ListBlocks { hotel, from, to: None, after, is_reversed: past, limit })
-        .await?;
-    let next = found.get(BLOCKS_MAX - 1).filter(|_| found.len() > BLOCKS_MAX).map(|last| {
+    let request = ListBlocks { hotel, from, to: None, after, is_reversed: past, limit };
+    let blocks = context.find(&desk.call, request).await?;
+    let next = blocks.get(BLOCKS_MAX - 1).filter(|_| blocks.len() > BLOCKS_MAX).map(|last| {
         format!("?end={}&after={}{}", last.dates().check_out(), last.id, if past { "&past=1" } else { "" })
     });
-    let rows = found.iter().take(BLOCKS_MAX).map(|block| row(context.locale, &desk, block)).collect();
+    let rows = blocks.iter().take(BLOCKS_MAX).map(|block| row(context.locale, &desk, block)).collect();
     let title = text!(context.locale, if past { "desk-past-blocks" } else { "desk-blocks" });
     desk.show(&mut context, Section::Blocks, &title, &BlocksPage { is_past: past, rows, next })
 }
@@ -81,14 +80,14 @@ fn row(locale: Locale, desk: &Desk, block: &Block) -> BlockRow {
     BlockRow {
         href: href(desk, block.id),
         name: block.details.name.clone(),
-        dates: dates(locale, block.dates()),
+        dates: block.dates(),
         status: match block.details.status {
             BlockStatus::Cancelled => (status(locale, BlockStatus::Cancelled), "bad"),
             _ if block.released_at.is_some() => (text!(locale, "desk-block-released"), ""),
             BlockStatus::Tentative => (status(locale, BlockStatus::Tentative), "heed"),
             BlockStatus::Definite => (status(locale, BlockStatus::Definite), "good"),
         },
-        cut_off: format::day(locale, block.details.cut_off),
+        cut_off: block.details.cut_off,
         pick_up: text!(locale, "desk-block-picked-up", picked = picked, nights = rooms),
     }
 }
@@ -102,12 +101,11 @@ struct BookingsStart {
 struct BlockPage<'a> {
     head: BlockRow,
     is_open: bool,
-    is_link_closed: bool,
-    guest_rooms_max: u32,
+    details: &'a BlockDetails,
     /// The sentences about its cut-off and its organiser.
     facts: Vec<String>,
     entries: Vec<String>,
-    nights: Vec<NightHeading>,
+    nights: Vec<Date>,
     grid: Vec<GridRow<'a>>,
     link: String,
     code: &'a str,
@@ -118,12 +116,6 @@ struct BlockPage<'a> {
 }
 
 template!(BlockPage<'_>, "desk/blocks/block.html");
-
-#[derive(Serialize)]
-struct NightHeading {
-    weekday: String,
-    day: String,
-}
 
 #[derive(Serialize)]
 struct GridRow<'a> {
@@ -138,7 +130,7 @@ struct BookingRow {
     name: String,
     rooms: String,
     doors: String,
-    dates: String,
+    dates: StayDates,
     status: (String, &'static str),
     can_check_in: bool,
 }
@@ -147,15 +139,11 @@ struct BookingRow {
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let (desk, block) = open(&mut context).await?;
     let start = Form::<BookingsStart>::new(&context).read(&fields).ok_or(PageError::BadRequest)?;
-    let request = ListBlockReservations {
-        hotel: block.hotel,
-        block: block.id,
-        after: start.after,
-        limit: BOOKINGS_MAX,
-    };
+    let Block { hotel, id, .. } = block;
+    let request = ListBlockReservations { hotel, block: id, after: start.after, limit: BOOKINGS_MAX };
     let masked = desk.call.masked();
-    let found = context.find(&masked, request).await?;
-    let request = GetRooms::of_stays(block.hotel, found.items.iter().flat_map(|(_, one)| &one.stays));
+    let pick_ups = context.find(&masked, request).await?;
+    let request = GetRooms::of_stays(block.hotel, pick_ups.items.iter().flat_map(|(_, one)| &one.stays));
     let doors = context.client().call(&desk.call, request).await?.rooms;
     let facts = facts(&context, &desk, &block).await?;
     let locale = context.locale;
@@ -170,40 +158,35 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
             name: guest_texts::guest_name(locale, &one.booker.guest.name),
             rooms: words::rooms(one),
             doors: words::room_numbers(&one.stays, &doors),
-            dates: dates(locale, one.dates()),
+            dates: one.dates(),
             status: words::status_of(locale, one),
             can_check_in: one.state == State::Confirmed && one.stays.iter().any(is_due),
         }
     };
-    let mut bookings: Vec<_> = found.items.iter().map(booking).collect();
+    let mut bookings: Vec<_> = pick_ups.items.iter().map(booking).collect();
     bookings.sort_by_cached_key(|booking| language::folded(&booking.name));
     let grid = desk.hotel.room_types.iter().filter_map(|RoomType { id, name, .. }| {
-        let of = |counts: &RoomNights, night: Date| counts.get(&(*id, night)).copied().unwrap_or(0);
+        let count = |counts: &RoomNights, night: Date| counts.get(&(*id, night)).copied().unwrap_or(0);
         let nights: Vec<_> =
-            stay.nights().map(|night| (of(&block.picked_up, night), of(&rooms, night))).collect();
+            stay.nights().map(|night| (count(&block.picked_up, night), count(&rooms, night))).collect();
         nights.iter().any(|night| *night != (0, 0)).then_some(GridRow { name, nights })
     });
-    let heading = |night| NightHeading {
-        weekday: format::weekday(locale, night),
-        day: format::day_month(locale, night),
-    };
     let from = stay.check_in().max(desk.today);
     let until = stay.check_out();
     let page = BlockPage {
         head: row(locale, &desk, &block),
         is_open: block.is_open(),
-        is_link_closed: block.details.is_link_closed,
-        guest_rooms_max: block.details.guest_rooms_max,
+        details: &block.details,
         facts,
         entries: block.details.rooms.iter().map(|rooms| entry(locale, &desk, &block, rooms)).collect(),
-        nights: stay.nights().map(heading).collect(),
+        nights: stay.nights().collect(),
         grid: grid.collect(),
         link: format!("{}{}", context.site.dependencies.public_url, block.booking_path()),
         code: &block.code,
         new_booking: (block.details.status != BlockStatus::Cancelled && from < until)
             .then(|| desk.href(&format!("/new?promo_code={}&check_in={from}&check_out={until}", block.code))),
         bookings,
-        next: found.scanned_to.map(|last| last.reservation.to_string()),
+        next: pick_ups.scanned_to.map(|last| last.reservation.to_string()),
     };
     desk.show(&mut context, Section::Blocks, &block.details.name, &page)
 }
@@ -214,22 +197,16 @@ async fn facts(context: &PageContext, desk: &Desk, block: &Block) -> Result<Vec<
     let cut_off = format::day(locale, block.details.cut_off);
     facts.extend(match (block.details.status, block.released_at) {
         (BlockStatus::Cancelled, _) => None,
-        (_, Some(at)) => Some(text!(
-            locale,
-            "desk-block-released-at",
-            at = format::instant(locale, at, &desk.hotel.time_zone)
-        )),
+        (_, Some(at)) => {
+            let at = format::instant(locale, at, &desk.hotel.time_zone);
+            Some(text!(locale, "desk-block-released-at", at = at))
+        }
         (BlockStatus::Tentative, None) => Some(text!(locale, "desk-block-is-tentative", date = cut_off)),
         (BlockStatus::Definite, None) => Some(text!(locale, "desk-block-is-definite", date = cut_off)),
     });
     if let Some((company, charges)) = block.organiser() {
-        let company = context.find(&desk.call, GetCompany { hotel: block.hotel, company }).await?;
-        facts.push(text!(
-            locale,
-            "desk-block-organiser",
-            name = company.details.name,
-            pays = pays(locale, charges)
-        ));
+        let name = context.find(&desk.call, GetCompany { hotel: block.hotel, company }).await?.details.name;
+        facts.push(text!(locale, "desk-block-organiser", name = name, pays = pays(locale, charges)));
         let request = GetBlockExposure { hotel: block.hotel, block: block.id };
         let exposure = context.find(&desk.call, request).await?;
         let [booked, all] =
@@ -260,9 +237,8 @@ fn entry(locale: Locale, desk: &Desk, block: &Block, rooms: &BlockRooms) -> Stri
 pub(super) async fn release(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
     let (desk, Block { hotel, id: block, .. }) = open(&mut context).await?;
-    let released = context.client().call(&desk.call, ReleaseBlock { hotel, block, expect: None }).await;
-    let done = released.map(|_| text!(context.locale, "desk-block-release-done"));
-    outcome::redirect(&mut context, done, &href(&desk, block))
+    let command = ReleaseBlock { hotel, block, expect: None };
+    desk.act(&mut context, command, "desk-block-release-done", &href(&desk, block)).await
 }
 
 /// The name and the page of the block that a reservation is a pick-up of.
@@ -272,8 +248,8 @@ pub(super) async fn link(
     reservation: &Reservation,
 ) -> Result<Option<(String, String)>, PageError> {
     let Some(block) = reservation.origin.block else { return Ok(None) };
-    let found = context.find(&desk.call, GetBlock { hotel: reservation.hotel, block }).await?;
-    Ok(Some((found.details.name, href(desk, block))))
+    let name = context.find(&desk.call, GetBlock { hotel: reservation.hotel, block }).await?.details.name;
+    Ok(Some((name, href(desk, block))))
 }
 
 pub(super) fn href(desk: &Desk, block: BlockId) -> String {
@@ -286,12 +262,6 @@ async fn open(context: &mut PageContext) -> Result<(Desk, Block), PageError> {
     let request = GetBlock { hotel: desk.hotel.id, block: context.param("block")? };
     let block = context.find(&desk.call, request).await?;
     Ok((desk, block))
-}
-
-fn dates(locale: Locale, stay: StayDates) -> String {
-    let from = format::day(locale, stay.check_in());
-    let to = format::day(locale, stay.check_out());
-    text!(locale, "desk-date-range", from = from, to = to)
 }
 
 fn status(locale: Locale, status: BlockStatus) -> String {

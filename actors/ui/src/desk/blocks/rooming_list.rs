@@ -13,7 +13,7 @@ use spreadsheets::rooming_list::{Outcome, RoomingList};
 
 use crate::desk::frame::Section;
 use crate::desk::words;
-use crate::kit::{Form, FormView, PageContext, PageError, download, format, template, text};
+use crate::kit::{Form, FormView, PageContext, PageError, download, template, text};
 
 /// How long the bookings of a list may take.
 const TIMEOUT: Duration = Duration::from_secs(25);
@@ -32,21 +32,11 @@ struct RoomingListPage<'a> {
     form: FormView,
     list: &'a str,
     errors: Vec<String>,
-    rows: Vec<RoomingRow<'a>>,
+    /// Each booking with its line.
+    rows: Vec<(u64, BookForGuest)>,
 }
 
 template!(RoomingListPage<'_>, "desk/blocks/rooming-list.html");
-
-#[derive(Serialize)]
-struct RoomingRow<'a> {
-    line: u64,
-    name: &'a str,
-    email: &'a str,
-    room: &'a str,
-    dates: String,
-    guests: u32,
-    total: String,
-}
 
 /// The page has the list in a field, so that nothing is stored before it is booked. An upload replaces that text.
 #[handler]
@@ -59,7 +49,7 @@ pub(in crate::desk) async fn send(mut context: PageContext, parts: Multipart) ->
     let Pressed { book } = form.submitted(&context, &fields)?.ok_or(PageError::BadRequest)?;
     let (file_name, file) = files.pop().unwrap_or_default();
     let Ok(list) = edge::text_file::decode(&file) else {
-        return Ok(context.redirect_with(&href, "failed", text!(locale, "desk-rooming-list-unreadable")));
+        return Ok(context.redirect_failed(&href, "desk-rooming-list-unreadable"));
     };
     // Only a list that was shown is booked.
     let mode = if book && file_name.is_empty() { Mode::Import } else { Mode::DryRun };
@@ -80,15 +70,6 @@ pub(in crate::desk) async fn send(mut context: PageContext, parts: Multipart) ->
         let done = text!(locale, "desk-rooming-list-booked", rooms = reservations.len() as i64);
         return Ok(context.redirect_with(&href, "", done));
     }
-    let rows = bookings.iter().map(|(line, BookForGuest { quote, guest, .. })| RoomingRow {
-        line: *line,
-        name: &guest.name,
-        email: guest.email.as_deref().unwrap_or_default(),
-        room: &quote.room_name,
-        dates: super::dates(locale, quote.stay),
-        guests: quote.guests,
-        total: format::amount(locale, quote.total, quote.currency),
-    });
     let errors = errors.iter().map(|error| {
         text!(locale, "desk-rooming-list-error", line = error.line.to_string(), why = &error.detail)
     });
@@ -98,7 +79,7 @@ pub(in crate::desk) async fn send(mut context: PageContext, parts: Multipart) ->
         form: form.view(),
         list: &list,
         errors: errors.collect(),
-        rows: rows.collect(),
+        rows: bookings,
     };
     desk.show(&mut context, Section::Blocks, &text!(locale, "desk-rooming-list"), &page)
 }

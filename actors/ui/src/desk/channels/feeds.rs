@@ -10,7 +10,6 @@ use use_cases::feeds::{self, NewFeed};
 use wording::Worded as _;
 
 use crate::desk::frame::{Desk, Section};
-use crate::desk::outcome;
 use crate::kit::form::Choice;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
 
@@ -50,18 +49,10 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let href = desk.href("/channels/feeds");
     if fields.has("feed") {
         let ChosenFeed { feed } = Form::of_button(&context, &fields)?;
-        let result = if fields.has("remove") {
-            client
-                .call(&desk.call, RemoveFeed { hotel, feed })
-                .await
-                .map(|()| text!(locale, "desk-calendar-removed"))
-        } else {
-            client
-                .call(&desk.call, RefreshFeed { hotel, feed })
-                .await
-                .map(|()| text!(locale, "desk-calendar-reading"))
-        };
-        return outcome::redirect(&mut context, result, &href);
+        if fields.has("remove") {
+            return desk.act(&mut context, RemoveFeed { hotel, feed }, "desk-calendar-removed", &href).await;
+        }
+        return desk.act(&mut context, RefreshFeed { hotel, feed }, "desk-calendar-reading", &href).await;
     }
     let rooms: Vec<_> = desk.rooms(&context).await?.into_iter().map(|status| status.room).collect();
     let mut form = Form::<NewFeed>::new(&context);

@@ -6,16 +6,17 @@ use contracts::channels::{
     ChannelAmounts, ChannelMessage, Clash, ExchangeRate, GetMessage, GuestField, ListMessages, MessageStatus,
     Problem, Resolution, ResolveMessage, Side, StaySummary,
 };
-use contracts::reservations::BookingNumber;
 use contracts::scope;
 use domain::input::Amount;
 use domain::{ChannelMessageId, Date, Money, RoomTypeId};
 use group::Call;
 use input::{Input, Text};
 use poem::{Response, handler};
+use protocol::Timestamp;
 use serde::Serialize;
 
 use super::doubts;
+use crate::desk::frame::links::Link;
 use crate::desk::frame::{Desk, Section};
 use crate::kit::form::Choice;
 use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, format, template, text};
@@ -65,7 +66,7 @@ struct InboxPage {
     waiting: Vec<WaitingMessage>,
     messages: Vec<InboxMessage>,
     /// The cursor of `waiting`, and those of the next pages of the two lists.
-    waiting_after: String,
+    waiting_after: Option<String>,
     next_waiting: Option<String>,
     next: Option<String>,
 }
@@ -77,7 +78,7 @@ struct InboxMessage {
     id: String,
     channel: String,
     number: String,
-    received: String,
+    received: Timestamp,
     /// That of its reservation.
     href: Option<String>,
     stays: Vec<String>,
@@ -117,8 +118,7 @@ struct InboxQuestion {
 #[derive(Serialize)]
 struct InboxPair {
     subject: String,
-    number: String,
-    href: String,
+    booking: Link,
     stay: String,
 }
 
@@ -139,21 +139,18 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     {
         return Ok(context.redirect_with(&desk.href("/channels"), tone, text!(locale, key)));
     }
-    let list = |status, cursor| ListMessages {
-        hotel: desk.hotel.id,
-        status,
-        after: fields.one::<ChannelMessageId, _>(cursor),
-        limit: PAGE_SIZE,
-    };
+    let [waiting_after, after] =
+        ["waiting_after", "after"].map(|name| fields.one::<ChannelMessageId, _>(name));
+    let list = |status, after| ListMessages { hotel: desk.hotel.id, status, after, limit: PAGE_SIZE };
     // Staff may have to call the guest of a waiting message, who has no booking yet. If they are too many for an old sign-in, the
     // messages can still be answered.
     let masked = desk.call.masked();
-    let needs_staff = || list(Some(MessageStatus::NeedsStaff), "waiting_after");
+    let needs_staff = || list(Some(MessageStatus::NeedsStaff), waiting_after);
     let waiting = match context.find(&desk.call, needs_staff()).await {
         Err(PageError::SignInAgain { .. }) => context.find(&masked, needs_staff()).await?,
         waiting => waiting?,
     };
-    let all = context.find(&masked, list(None, "after")).await?;
+    let all = context.find(&masked, list(None, after)).await?;
     let page = InboxPage {
         waiting: waiting
             .items
@@ -161,10 +158,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
             .map(|message| with_problems(&context, &desk, message, &mut form))
             .collect(),
         messages: all.items.iter().map(|message| summary(locale, &desk, message)).collect(),
-        waiting_after: fields
-            .one::<ChannelMessageId, _>("waiting_after")
-            .map(|id| id.to_string())
-            .unwrap_or_default(),
+        waiting_after: waiting_after.map(|id| id.to_string()),
         next_waiting: waiting.next.map(|id| id.to_string()),
         next: all.next.map(|id| id.to_string()),
     };
@@ -182,52 +176,50 @@ async fn resolve(
     const OUTDATED: Option<(&str, &str)> = Some(("heed", "desk-inbox-outdated"));
     let hotel = desk.hotel.id;
     let message = answer.message;
-    let Ok(found) = context.attempt(&desk.call, GetMessage { hotel, message, waits: false }).await? else {
+    let Ok(stored) = context.attempt(&desk.call, GetMessage { hotel, message, waits: false }).await? else {
         return Ok(OUTDATED);
     };
-    let resolution = match found.outcome.problems.iter().find(|problem| subject_of(problem) == answer.subject)
-    {
-        _ if answer.dismiss => Ok(Resolution::Dismiss),
-        _ if answer.keep => Ok(Resolution::Pick(Side::Desk)),
-        _ if answer.take => Ok(Resolution::Pick(Side::Portal)),
-        Some(&Problem::Resembles { reservation, .. }) if answer.same != answer.other => {
-            Ok(Resolution::Pair { reservation, is_same: answer.same })
-        }
-        Some(Problem::UnmappedRoom { room }) => {
-            let room_type =
-                answer.room_type.filter(|id| desk.hotel.room_types.iter().any(|one| one.id == *id));
-            room_type
-                .map(|room_type| Resolution::MapRoom { room: room.clone(), room_type })
-                .ok_or(("/room_type", "form-missing"))
-        }
-        Some(&Problem::Currency { from, to }) => {
-            let [from, to] = [from, to].map(|currency| (currency, format::minor_digits(currency)));
-            let rate = ExchangeRate::parse(&answer.rate, from, to)
-                .filter(|_| !has_thousands(context.locale, &answer.rate));
-            rate.map(Resolution::SetRate).ok_or(("/rate", "desk-inbox-rate-invalid"))
-        }
-        Some(Problem::NotUnderstood) => {
-            let money = |amount: Option<i64>| amount.map(|amount| Money::new(amount, desk.hotel.currency));
-            Ok(Resolution::Accept(Box::new(ChannelAmounts {
-                total: money(answer.total),
-                tourist_tax: money(answer.tourist_tax),
-                collected: money(answer.collected),
-                paid: money(answer.paid),
-                cancellation_fee: money(answer.fee),
-                commission: money(answer.commission),
-            })))
-        }
-        _ => return Ok(OUTDATED),
-    };
+    let resolution =
+        match stored.outcome.problems.iter().find(|problem| subject_of(problem) == answer.subject) {
+            _ if answer.dismiss => Ok(Resolution::Dismiss),
+            _ if answer.keep => Ok(Resolution::Pick(Side::Desk)),
+            _ if answer.take => Ok(Resolution::Pick(Side::Portal)),
+            Some(&Problem::Resembles { reservation, .. }) if answer.same != answer.other => {
+                Ok(Resolution::Pair { reservation, is_same: answer.same })
+            }
+            Some(Problem::UnmappedRoom { room }) => {
+                let room_type =
+                    answer.room_type.filter(|id| desk.hotel.room_types.iter().any(|one| one.id == *id));
+                room_type
+                    .map(|room_type| Resolution::MapRoom { room: room.clone(), room_type })
+                    .ok_or(("/room_type", "form-missing"))
+            }
+            Some(&Problem::Currency { from, to }) => {
+                let [from, to] = [from, to].map(|currency| (currency, format::minor_digits(currency)));
+                let rate = ExchangeRate::parse(&answer.rate, from, to)
+                    .filter(|_| !has_thousands(context.locale, &answer.rate));
+                rate.map(Resolution::SetRate).ok_or(("/rate", "desk-inbox-rate-invalid"))
+            }
+            Some(Problem::NotUnderstood) => {
+                let money =
+                    |amount: Option<i64>| amount.map(|amount| Money::new(amount, desk.hotel.currency));
+                Ok(Resolution::Accept(Box::new(ChannelAmounts {
+                    total: money(answer.total),
+                    tourist_tax: money(answer.tourist_tax),
+                    collected: money(answer.collected),
+                    paid: money(answer.paid),
+                    cancellation_fee: money(answer.fee),
+                    commission: money(answer.commission),
+                })))
+            }
+            _ => return Ok(OUTDATED),
+        };
     let Ok(resolution) = resolution.map_err(|(path, key)| form.reject(path, text!(context.locale, key)))
     else {
         return Ok(None);
     };
-    if context
-        .attempt(&form.keyed(context, &desk.call), ResolveMessage { hotel, message, resolution })
-        .await?
-        .is_err()
-    {
+    let command = ResolveMessage { hotel, message, resolution };
+    if context.attempt(&form.keyed(context, &desk.call), command).await?.is_err() {
         return Ok(OUTDATED);
     }
     let call = Call { deadline: tokio::time::Instant::now() + RESULT_WAIT, ..desk.call.clone() };
@@ -275,12 +267,8 @@ fn summary(locale: Locale, desk: &Desk, message: &ChannelMessage) -> InboxMessag
     let stays = booking.stays.iter().map(|stay| {
         let mapped =
             decisions.rooms.iter().find(|(room, _)| *room == stay.room).map(|(_, room_type)| *room_type);
-        let name = stay
-            .room_type
-            .into_iter()
-            .chain(mapped)
-            .map(|id| desk.room_type_name(id))
-            .find(|name| !name.is_empty());
+        let mut names = stay.room_type.into_iter().chain(mapped).map(|id| desk.room_type_name(id));
+        let name = names.find(|name| !name.is_empty());
         let guests = stay.adults.saturating_add(stay.children.len() as u32);
         stay_text(locale, name.unwrap_or(&stay.room), [stay.check_in, stay.check_out], guests, stay.total)
     });
@@ -288,7 +276,7 @@ fn summary(locale: Locale, desk: &Desk, message: &ChannelMessage) -> InboxMessag
         id: message.id.to_string(),
         channel: crate::desk::words::portal(&booking.channel).to_owned(),
         number: booking.id.clone(),
-        received: format::instant(locale, message.received_at, &desk.hotel.time_zone),
+        received: message.received_at,
         href: outcome.reservation.map(|id| desk.href(&format!("/bookings/{id}"))),
         stays: stays.collect(),
         is_cancelled: booking.is_cancelled(),
@@ -301,15 +289,13 @@ fn summary(locale: Locale, desk: &Desk, message: &ChannelMessage) -> InboxMessag
 
 fn stay_text(locale: Locale, room: &str, dates: [Date; 2], guests: u32, total: Money) -> String {
     let [from, to] = dates.map(|date| format::day(locale, date));
-    text!(
-        locale,
-        "desk-inbox-stay",
-        room = room,
-        from = from,
-        to = to,
-        guests = guests,
-        total = format::money(locale, total)
-    )
+    let total = format::money(locale, total);
+    text!(locale, "desk-inbox-stay", room = room, from = from, to = to, guests = guests, total = total)
+}
+
+fn summary_text(locale: Locale, desk: &Desk, stay: &StaySummary) -> String {
+    let dates = [stay.dates.check_in(), stay.dates.check_out()];
+    stay_text(locale, desk.room_type_name(stay.room_type), dates, stay.guests, stay.total)
 }
 
 /// `posted` is shown in the place of the form that it came from.
@@ -343,30 +329,21 @@ fn with_problems(
             });
         };
         match problem {
-            Problem::UnmappedRoom { room } => {
-                ask(
-                    text!(locale, "desk-inbox-unmapped", room = room),
-                    text!(locale, "desk-inbox-room-type", room = room),
-                );
-            }
+            Problem::UnmappedRoom { room } => ask(
+                text!(locale, "desk-inbox-unmapped", room = room),
+                text!(locale, "desk-inbox-room-type", room = room),
+            ),
             Problem::Currency { from, to } => ask(
                 text!(locale, "desk-inbox-currency", from = from.code()),
                 text!(locale, "desk-inbox-rate", from = from.code(), to = to.code()),
             ),
             Problem::NotUnderstood => ask(text!(locale, "desk-inbox-doubts"), String::new()),
             Problem::Requested => {}
-            Problem::Clash(found) => clashes.push(clash(locale, desk, found)),
+            Problem::Clash(sides) => clashes.push(clash(locale, desk, sides)),
             Problem::Resembles { reservation, stay } => pairs.push(InboxPair {
                 subject: subject_of(problem),
-                number: BookingNumber::from(*reservation).to_string(),
-                href: desk.href(&format!("/bookings/{reservation}")),
-                stay: stay_text(
-                    locale,
-                    desk.room_type_name(stay.room_type),
-                    [stay.dates.check_in(), stay.dates.check_out()],
-                    stay.guests,
-                    stay.total,
-                ),
+                booking: Link::to_booking(desk, *reservation),
+                stay: summary_text(locale, desk, stay),
             }),
             Problem::Stays => faults.push(text!(locale, "desk-inbox-invalid-stays")),
             Problem::Invalid(why) => faults.push(wording::for_staff(locale, why)),
@@ -386,14 +363,8 @@ fn with_problems(
 }
 
 fn clash(locale: Locale, desk: &Desk, clash: &Clash) -> InboxClash {
-    let side = |stay: &Option<StaySummary>| match *stay {
-        Some(StaySummary { room_type, dates, guests, total }) => stay_text(
-            locale,
-            desk.room_type_name(room_type),
-            [dates.check_in(), dates.check_out()],
-            guests,
-            total,
-        ),
+    let side = |stay: &Option<StaySummary>| match stay {
+        Some(stay) => summary_text(locale, desk, stay),
         None => text!(locale, "desk-inbox-cancelled"),
     };
     let (name, ours, theirs) = match clash {

@@ -21,7 +21,7 @@ use self::rows::{BookingRow, GuestRow};
 use super::frame::{Desk, Section};
 use super::{outcome, words};
 use crate::kit::form::Choice;
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
 use crate::parts::registration::countries;
 
 /// The stays on a page.
@@ -44,7 +44,7 @@ struct GuestPage {
     form: FormView,
     /// The other contact details with which the guest has booked.
     aliases: Vec<String>,
-    notes: Vec<NoteRow>,
+    notes: Vec<GuestNote>,
     stays: Vec<BookingRow>,
     /// The query of the page with earlier stays.
     next: Option<String>,
@@ -52,13 +52,6 @@ struct GuestPage {
 }
 
 template!(GuestPage, "desk/guests/guest.html");
-
-#[derive(Serialize)]
-struct NoteRow {
-    number: u32,
-    text: String,
-    at: String,
-}
 
 #[derive(Serialize)]
 struct NewGuestPage {
@@ -90,17 +83,12 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let (stays, duplicates) =
         futures::join!(context.find(&masked, request), duplicates(&context, &desk, &record));
     let stays = stays?;
-    let note = |note: &GuestNote| NoteRow {
-        number: note.number,
-        text: note.text.clone(),
-        at: format::instant(locale, note.at, &desk.hotel.time_zone),
-    };
     let page = GuestPage {
         guest: GuestRow::new(locale, &desk, &record),
         form: form.view(),
         aliases: record.aliases.iter().rev().map(|alias| in_one_line(&alias.guest)).collect(),
-        notes: record.notes.iter().rev().map(note).collect(),
-        stays: stays.items.iter().map(|(_, found)| BookingRow::new(&context, &desk, found)).collect(),
+        notes: record.notes.iter().rev().cloned().collect(),
+        stays: stays.items.iter().map(|(_, stay)| BookingRow::new(&context, &desk, stay)).collect(),
         next: stays.scanned_to.map(rows::after),
         duplicates: duplicates?.iter().map(|other| GuestRow::new(locale, &desk, other)).collect(),
     };
@@ -118,12 +106,8 @@ pub(super) async fn create(mut context: PageContext, fields: Fields) -> Result<R
     {
         return Ok(context.redirect_with(&href(&desk, record.id), "", text!(locale, "desk-guest-added")));
     }
-    desk.show(
-        &mut context,
-        Section::Guests,
-        &text!(locale, "desk-add-guest"),
-        &NewGuestPage { form: form.view() },
-    )
+    let page = NewGuestPage { form: form.view() };
+    desk.show(&mut context, Section::Guests, &text!(locale, "desk-add-guest"), &page)
 }
 
 #[handler]
@@ -183,15 +167,15 @@ async fn duplicates(
     let Guest { name, email, phone } = record.details.guest();
     // The results are masked, so the search itself has to compare addresses and numbers.
     let contacts = [email.as_deref().unwrap_or_default(), phone.as_deref().unwrap_or_default()];
-    let mut found = search(context, desk, &contacts, ALIKE_MAX).await?;
+    let mut alike = search(context, desk, &contacts, ALIKE_MAX).await?;
     for other in search(context, desk, &[name.as_str()], ALIKE_MAX).await? {
         let is_namesake = other.contacts().any(|one| record.has_name(&one.name));
-        if is_namesake && found.iter().all(|known| known.id != other.id) {
-            found.push(other);
+        if is_namesake && alike.iter().all(|known| known.id != other.id) {
+            alike.push(other);
         }
     }
-    found.retain(|other| other.id != record.id);
-    Ok(found)
+    alike.retain(|other| other.id != record.id);
+    Ok(alike)
 }
 
 fn details_form(context: &PageContext, details: ContactDetails) -> Form<ContactDetails> {
@@ -203,10 +187,6 @@ fn details_form(context: &PageContext, details: ContactDetails) -> Form<ContactD
 }
 
 fn in_one_line(guest: &Guest) -> String {
-    let parts = [
-        guest.name.as_str(),
-        guest.phone.as_deref().unwrap_or_default(),
-        guest.email.as_deref().unwrap_or_default(),
-    ];
-    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ")
+    let parts = [Some(guest.name.as_str()), guest.phone.as_deref(), guest.email.as_deref()];
+    parts.into_iter().flatten().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ")
 }

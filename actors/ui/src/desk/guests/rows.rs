@@ -47,20 +47,20 @@ impl GuestRow {
 }
 
 impl BookingRow {
-    pub fn new(context: &PageContext, desk: &Desk, found: &Reservation) -> Self {
+    pub fn new(context: &PageContext, desk: &Desk, reservation: &Reservation) -> Self {
         let locale = context.locale;
-        let check_in = found.dates().check_in();
+        let check_in = reservation.dates().check_in();
         Self {
-            href: desk.href(&format!("/bookings/{}", found.id)),
-            number: BookingNumber::from(found.id).to_string(),
-            name: guest_texts::guest_name(locale, &found.booker.guest.name),
-            room: words::rooms(found),
+            href: desk.href(&format!("/bookings/{}", reservation.id)),
+            number: BookingNumber::from(reservation.id).to_string(),
+            name: guest_texts::guest_name(locale, &reservation.booker.guest.name),
+            room: words::rooms(reservation),
             arrival: format::day(locale, check_in),
-            nights: found.last_day().0 - check_in.0,
-            source: words::source(locale, &found.origin.source),
-            total: format::money(locale, found.total()),
-            due: words::due(context, found),
-            status: words::status_of(locale, found),
+            nights: reservation.last_day().0 - check_in.0,
+            source: words::source(locale, &reservation.origin.source),
+            total: format::money(locale, reservation.total()),
+            due: words::due(context, reservation),
+            status: words::status_of(locale, reservation),
         }
     }
 }

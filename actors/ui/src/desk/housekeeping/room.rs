@@ -1,11 +1,11 @@
 //! A room's minibar and faults.
 
 use contracts::reservations::{
-    CloseFault, FaultInput, GetMinibar, LineNumber, MINIBAR_QUANTITY_MAX, MinibarLine, PostMinibar, Refusal,
+    CloseFault, FaultInput, GetMinibar, LineNumber, MINIBAR_QUANTITY_MAX, MinibarStay, PostMinibar, Refusal,
     ReportFault, UndoMinibar,
 };
 use contracts::scope;
-use domain::{Date, ExtraId, Hotel, RoomId};
+use domain::{Date, ExtraId, Hotel, Money, RoomId};
 use group::Failure;
 use input::{Input, Int, List};
 use poem::{Response, handler};
@@ -13,7 +13,7 @@ use serde::Serialize;
 
 use crate::desk::frame::{Desk, Section, principal};
 use crate::desk::outcome;
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, or_refusal, template, text};
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, or_refusal, template, text};
 
 #[derive(Clone, Input)]
 struct Consumption {
@@ -40,30 +40,15 @@ struct LineToUndo {
 struct MinibarPage<'a> {
     href: String,
     /// The id, the name and the price of each.
-    articles: Vec<(String, &'a str, String)>,
+    articles: Vec<(String, &'a str, Money)>,
     quantities: Vec<u32>,
-    stays: Vec<ChargeableStay>,
+    stays: Vec<MinibarStay>,
     /// Its key serves all forms of the page, since each leads to a new page.
     form: FormView,
     /// Each description, and whether this user has reported it.
     faults: Vec<(&'a str, bool)>,
 }
 template!(MinibarPage<'_>, "desk/housekeeping-room.html");
-
-#[derive(Serialize)]
-struct ChargeableStay {
-    first_night: String,
-    has_left: bool,
-    lines: Vec<PostedArticle>,
-}
-
-#[derive(Serialize)]
-struct PostedArticle {
-    number: u32,
-    name: String,
-    quantity: u32,
-    can_undo: bool,
-}
 
 /// The name of the button selects the form that was posted.
 #[handler]
@@ -104,17 +89,11 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         let result = client.call(&desk.call, ReportFault { hotel, room, description }).await;
         return finish(&mut context, result, "housekeeping-reported", &href);
     }
-    let posted =
-        |MinibarLine { number, name, quantity, can_undo }| PostedArticle { number, name, quantity, can_undo };
     let stays = context.find(&desk.call, GetMinibar { hotel, room }).await?;
-    let stays = stays.into_iter().map(|stay| ChargeableStay {
-        first_night: stay.first_night.to_string(),
-        has_left: stay.has_left,
-        lines: stay.lines.into_iter().map(posted).collect(),
-    });
-    let price = |amount| format::amount(locale, amount, desk.hotel.currency);
-    let articles =
-        desk.hotel.minibar_articles().map(|one| (one.id.to_string(), one.name.as_str(), price(one.amount)));
+    let articles = desk
+        .hotel
+        .minibar_articles()
+        .map(|one| (one.id.to_string(), one.name.as_str(), Money::new(one.amount, desk.hotel.currency)));
     let user = principal(&desk.call).ok_or(PageError::NotFound)?;
     let faults = stored
         .faults
@@ -124,7 +103,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         href,
         articles: articles.collect(),
         quantities: (0..=MINIBAR_QUANTITY_MAX).collect(),
-        stays: stays.collect(),
+        stays,
         form: form.view(),
         faults: faults.collect(),
     };
@@ -139,10 +118,10 @@ fn finish(
     done: &str,
     back: &str,
 ) -> Result<Response, PageError> {
-    let (tone, key) =
-        if or_refusal(result)?.is_ok() { ("", done) } else { ("failed", "housekeeping-refused") };
-    let notice = text!(context.locale, key);
-    Ok(context.redirect_with(back, tone, notice))
+    Ok(match or_refusal(result)? {
+        Ok(()) => context.redirect_with(back, "", text!(context.locale, done)),
+        Err(_) => context.redirect_failed(back, "housekeeping-refused"),
+    })
 }
 
 #[derive(Clone, Input)]

@@ -8,7 +8,7 @@ use serde::Serialize;
 use spreadsheets::import::{
     Choices, Layout, NEW, RepeatedRows, SKIP, STATUSES, Summary, payment_titles, status_title,
 };
-use spreadsheets::{COLUMNS, Column, DateOrder, DecimalMark, LineError, Question, Sheet};
+use spreadsheets::{COLUMNS, Column, DateOrder, DecimalMark, LineError, Question};
 
 use crate::kit::form::Choice;
 use crate::kit::{Locale, text};
@@ -86,14 +86,8 @@ struct Builder<'a> {
 }
 
 impl ImportSelects {
-    pub fn of(
-        locale: Locale,
-        hotel: &Hotel,
-        sheet: &Sheet,
-        choices: &Choices,
-        layout: &Layout,
-        summary: &Summary,
-    ) -> Self {
+    pub fn new(locale: Locale, hotel: &Hotel, layout: &Layout, summary: &Summary) -> Self {
+        let Layout { sheet, choices, .. } = layout;
         let mut builder =
             Builder { locale, hotel, errors: &summary.errors, selects: Self::default(), count: 0 };
         for column in COLUMNS {
@@ -107,22 +101,11 @@ impl ImportSelects {
                 || (matches!(name, "source" | "payment_status") && heading.is_none());
             if (default.is_some() || is_offered) && !meanings.is_empty() {
                 let label = text!(locale, "desk-import-default", column = column.title(locale));
-                builder.add(
-                    name,
-                    &Question::Default,
-                    label,
-                    meanings,
-                    default.or(layout.portal.filter(|_| name == "source")),
-                );
+                let chosen = default.or(layout.portal.filter(|_| name == "source"));
+                builder.add(name, &Question::Default, label, meanings, chosen);
             }
         }
         builder.add_notation(layout);
-        if choices.repeated_rows.is_some() || builder.error("", &Question::RepeatedRows).is_some() {
-            let meanings = RepeatedRows::ALL.map(|one| Choice::new(one.name(), one.title(locale))).into();
-            let label = text!(locale, "desk-import-repeated-rows");
-            let chosen = choices.repeated_rows.map(RepeatedRows::name);
-            builder.add("", &Question::RepeatedRows, label, meanings, chosen);
-        }
         builder.add_values(choices, summary);
         builder.selects
     }
@@ -155,16 +138,12 @@ impl Builder<'_> {
             Question::Value(value) => format!("{}:{column}:{value}", question.name()),
             _ => format!("{}:{column}", question.name()),
         };
-        let hint =
-            self.error(column, question).map(|error| match error.question.as_ref() == Some(question) {
-                true => text!(
-                    self.locale,
-                    "desk-import-error",
-                    place = error.line.to_string(),
-                    why = &error.detail
-                ),
-                false => text!(self.locale, "desk-import-default-hint"),
-            });
+        let hint = self.error(column, question).map(|error| {
+            if error.question.as_ref() != Some(question) {
+                return text!(self.locale, "desk-import-default-hint");
+            }
+            text!(self.locale, "desk-import-error", place = error.line.to_string(), why = &error.detail)
+        });
         let list = match (&hint, question, chosen) {
             (Some(_), ..) => &mut self.selects.open,
             (_, Question::Column, Some(_)) => &mut self.selects.columns,
@@ -175,34 +154,28 @@ impl Builder<'_> {
         self.count += 1;
     }
 
+    /// The questions about the whole file.
     fn add_notation(&mut self, layout: &Layout) {
         let locale = self.locale;
-        if layout.date_order.is_some() || self.error("", &Question::DateOrder).is_some() {
-            let orders = vec![
-                Choice::new(DateOrder::DayFirst.name(), text!(locale, "desk-import-day-first")),
-                Choice::new(DateOrder::MonthFirst.name(), text!(locale, "desk-import-month-first")),
-            ];
-            self.add(
-                "",
-                &Question::DateOrder,
-                text!(locale, "desk-import-date-order"),
-                orders,
-                layout.date_order.map(DateOrder::name),
-            );
-        }
-        if layout.decimal_mark.is_some() || self.error("", &Question::DecimalMark).is_some() {
-            let marks = vec![
-                Choice::new(DecimalMark::Point.name(), "1,234.50"),
-                Choice::new(DecimalMark::Comma.name(), "1.234,50"),
-            ];
-            self.add(
-                "",
-                &Question::DecimalMark,
-                text!(locale, "desk-import-decimal-mark"),
-                marks,
-                layout.decimal_mark.map(DecimalMark::name),
-            );
-        }
+        let mut ask = |question: Question, label: &str, choices: Vec<Choice>, chosen: Option<&str>| {
+            if chosen.is_some() || self.error("", &question).is_some() {
+                self.add("", &question, text!(locale, label), choices, chosen);
+            }
+        };
+        let orders = vec![
+            Choice::new(DateOrder::DayFirst.name(), text!(locale, "desk-import-day-first")),
+            Choice::new(DateOrder::MonthFirst.name(), text!(locale, "desk-import-month-first")),
+        ];
+        ask(Question::DateOrder, "desk-import-date-order", orders, layout.date_order.map(DateOrder::name));
+        let marks = vec![
+            Choice::new(DecimalMark::Point.name(), "1,234.50"),
+            Choice::new(DecimalMark::Comma.name(), "1.234,50"),
+        ];
+        let chosen = layout.decimal_mark.map(DecimalMark::name);
+        ask(Question::DecimalMark, "desk-import-decimal-mark", marks, chosen);
+        let meanings = RepeatedRows::ALL.map(|one| Choice::new(one.name(), one.title(locale))).into();
+        let chosen = layout.choices.repeated_rows.map(RepeatedRows::name);
+        ask(Question::RepeatedRows, "desk-import-repeated-rows", meanings, chosen);
     }
 
     fn add_values(&mut self, choices: &Choices, summary: &Summary) {

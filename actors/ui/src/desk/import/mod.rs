@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use contracts::reservations::ExternalReservation;
 use contracts::scope;
+use domain::{Date, Money};
 use group::Call;
 use poem::web::Multipart;
 use poem::{Response, handler};
@@ -15,7 +16,7 @@ use spreadsheets::{Column, LineError, Upload};
 
 use self::choices::{ImportAnswers, ImportSelects};
 use super::frame::{Desk, Section};
-use crate::kit::{Form, FormView, Locale, PageContext, PageError, download, format, template, text};
+use crate::kit::{Form, FormView, Locale, PageContext, PageError, download, template, text};
 
 /// How long the import of a file may take.
 const TIMEOUT: Duration = Duration::from_secs(25);
@@ -55,14 +56,14 @@ struct ImportedStay<'a> {
     source: &'a str,
     number: &'a str,
     name: &'a str,
-    country: &'a str,
+    country: Option<&'a str>,
     room: &'a str,
-    check_in: String,
-    check_out: String,
+    check_in: Date,
+    check_out: Date,
     guests: usize,
-    total: String,
+    total: Money,
     /// That of its reservation, in the first row.
-    paid: Option<String>,
+    paid: Option<Money>,
     status: String,
 }
 
@@ -112,7 +113,7 @@ pub(super) async fn upload(mut context: PageContext, parts: Multipart) -> Result
     let shown = summary.reservations.iter().take(RESERVATIONS_SHOWN);
     let preview = ImportPreview {
         text: &table.text,
-        selects: ImportSelects::of(locale, &desk.hotel, &layout.sheet, &layout.choices, &layout, &summary),
+        selects: ImportSelects::new(locale, &desk.hotel, &layout, &summary),
         notes: table.guess.iter().cloned().chain(notes(locale, &summary)).collect(),
         warnings: summary
             .warnings
@@ -177,28 +178,20 @@ fn stays<'a>(
     reservation: &'a ExternalReservation,
 ) -> Vec<ImportedStay<'a>> {
     let (source, number) = reservation.source.external_id().unwrap_or_default();
+    let country = reservation.country.as_deref().and_then(|code| language::country(locale, code));
+    let money = |amount| Money::new(amount, desk.hotel.currency);
     let rows = reservation.stays.iter().enumerate().map(|(nth, stay)| ImportedStay {
         line,
         source,
         number,
         name: stay.guest_name.as_deref().unwrap_or(&reservation.guest.name),
-        country: reservation
-            .country
-            .as_deref()
-            .and_then(|code| language::country(locale, code))
-            .unwrap_or_default(),
+        country,
         room: desk.room_type_name(stay.room_type),
-        check_in: format::day(locale, stay.dates.check_in()),
-        check_out: format::day(
-            locale,
-            stay.dates.check_out().plus_days(-i32::from(reservation.details.is_day_use)),
-        ),
+        check_in: stay.dates.check_in(),
+        check_out: stay.dates.check_out().plus_days(-i32::from(reservation.details.is_day_use)),
         guests: stay.adults as usize + stay.children.len(),
-        total: format::amount(locale, stay.total, desk.hotel.currency),
-        paid: (nth == 0 && reservation.paid > 0).then(|| {
-            let amount = format::amount(locale, reservation.paid, desk.hotel.currency);
-            text!(locale, "desk-import-paid", amount = amount)
-        }),
+        total: money(stay.total),
+        paid: (nth == 0 && reservation.paid > 0).then(|| money(reservation.paid)),
         status: import::status_title(locale, reservation.status),
     });
     rows.collect()

@@ -70,9 +70,9 @@ pub(super) async fn edit(settings: Settings) -> Result<Response, PageError> {
         }
         let general = rate.and(own(&account, None)).map(|own| own.number.clone());
         accounts.push((title, general.unwrap_or_else(|| stored.standard_number(&account, rate))));
-        let found = own(&account, rate);
-        let number = found.map(|own| own.number.clone());
-        let automatic = found.is_some_and(|own| own.is_automatic);
+        let numbered = own(&account, rate);
+        let number = numbered.map(|own| own.number.clone());
+        let automatic = numbered.is_some_and(|own| own.is_automatic);
         rows.push(Row { account, rate, number, automatic });
     }
     let value = Numbers { accounting: stored.clone(), accounts: rows };

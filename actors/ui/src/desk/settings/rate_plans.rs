@@ -11,7 +11,6 @@ use serde::Serialize;
 
 use super::Settings;
 use crate::desk::frame::{Desk, Section};
-use crate::desk::outcome;
 use crate::kit::{Fields, Form, Locale, PageContext, PageError, format, template, text};
 use crate::parts::hotel::{Outcome, Sheet, rate_plans};
 
@@ -39,15 +38,12 @@ struct Overrides {
     summary: String,
     periods: Vec<OverriddenPeriod>,
     has_more: bool,
-    /// The first night and the last.
-    from: String,
-    to: String,
+    span: Nights,
 }
 
 #[derive(Serialize)]
 struct OverriddenPeriod {
-    from: String,
-    to: String,
+    span: Nights,
     nights: String,
     /// Each room type with its range of prices.
     prices: Vec<(String, String)>,
@@ -109,9 +105,7 @@ pub(in crate::desk) async fn clear(mut context: PageContext, fields: Fields) -> 
         change: CalendarChange { prices: vec![(plan, None)], ..CalendarChange::default() },
     });
     let request = SetCalendar::new(desk.hotel.id, edits.collect());
-    let cleared = context.client().call(&desk.call, request).await;
-    let done = cleared.map(|_| text!(context.locale, "desk-overrides-cleared"));
-    outcome::redirect(&mut context, done, &desk.href("/hotel/rate-plans"))
+    desk.act(&mut context, request, "desk-overrides-cleared", &desk.href("/hotel/rate-plans")).await
 }
 
 fn plans_with(
@@ -153,14 +147,11 @@ fn overrides(locale: Locale, desk: &Desk, plans: &Plans, prices: &[CalendarPrice
         let of_type = |&(room_type, plan): &(RoomTypeId, RatePlanId)| {
             let set = own.iter().filter(|price| price.plan == plan && nights.contains(price.night));
             let amounts = set.map(|price| price.amount);
-            Some((
-                desk.room_type_name(room_type).to_owned(),
-                range(money(amounts.clone().min()?), money(amounts.max()?)),
-            ))
+            let prices = range(money(amounts.clone().min()?), money(amounts.max()?));
+            Some((desk.room_type_name(room_type).to_owned(), prices))
         };
         OverriddenPeriod {
-            from: nights.from.to_string(),
-            to: nights.to.to_string(),
+            span: nights,
             nights: dates(nights),
             prices: plans.iter().filter_map(of_type).collect(),
         }
@@ -170,7 +161,6 @@ fn overrides(locale: Locale, desk: &Desk, plans: &Plans, prices: &[CalendarPrice
         summary: text!(locale, "desk-overrides", nights = all.each().count() as i64, dates = dates(span)),
         periods: all.periods().iter().take(PERIODS_SHOWN_MAX).map(period).collect(),
         has_more: all.periods().len() > PERIODS_SHOWN_MAX,
-        from: span.from.to_string(),
-        to: span.to.to_string(),
+        span,
     })
 }

@@ -1,7 +1,7 @@
 //! The third step: the calendar that the channel manager gets, and the button that switches the connection on.
 
 use contracts::channels::{ConnectionState, GetConnection, ListFeeds};
-use contracts::reservations::{BookingNumber, BookingPreview};
+use contracts::reservations::BookingPreview;
 use contracts::scope;
 use domain::{Date, Hotel, StayDates};
 use poem::{Response, handler};
@@ -10,20 +10,22 @@ use use_cases::channel_rates::ChannelNight;
 use use_cases::connection::{self, RoomPreview};
 
 use super::words;
+use crate::desk::frame::links::Link;
 use crate::desk::frame::{Desk, Section};
 use crate::kit::{Fields, Locale, PageContext, PageError, format, template, text};
 
 #[derive(Serialize)]
 struct ChannelPreviewPage<'a> {
-    first_night: String,
-    /// The weekday and the date of each night.
-    days: Vec<(String, String)>,
+    first_night: Date,
+    days: Vec<Date>,
     currency: String,
     rooms: Vec<PreviewedRoom<'a>>,
     /// The channel manager's rooms that have no room type.
     unmapped: Vec<&'a str>,
     has_feeds: bool,
-    bookings: Option<PreviewedBookings>,
+    bookings: Option<BookingPreview>,
+    /// Those of `bookings`.
+    pairs: Vec<PreviewedPair>,
     /// The bookings are still being read.
     is_reading: bool,
     is_on: bool,
@@ -42,22 +44,12 @@ struct PreviewedRoom<'a> {
 }
 
 #[derive(Serialize)]
-struct PreviewedBookings {
-    new: u32,
-    known: u32,
-    doubtful: u32,
-    pairs: Vec<PreviewedPair>,
-    is_partial: bool,
-}
-
-#[derive(Serialize)]
 struct PreviewedPair {
     /// The portal and the number there.
     name: String,
-    arrival: String,
-    /// These two are of the import.
-    number: String,
-    href: String,
+    arrival: Date,
+    /// The import.
+    booking: Link,
 }
 
 #[derive(Serialize)]
@@ -98,30 +90,25 @@ pub(in crate::desk::channels) async fn show(
     });
     let unmapped =
         property.rooms.iter().filter(|room| mapping.rooms.iter().all(|mapped| mapped.room != room.id));
+    let pairs = bookings.iter().flat_map(|bookings| &bookings.pairs).map(|pair| PreviewedPair {
+        name: format!("{} {}", crate::desk::words::portal(&pair.channel), pair.id),
+        arrival: pair.check_in,
+        booking: Link::to_booking(&desk, pair.reservation),
+    });
     let page = ChannelPreviewPage {
-        first_night: dates().next().unwrap_or(desk.today).to_string(),
-        days: dates().map(|date| (format::weekday(locale, date), format::day_month(locale, date))).collect(),
+        first_night: dates().next().unwrap_or(desk.today),
+        days: dates().collect(),
         currency: hotel.currency.to_string(),
         rooms: rooms.collect(),
         unmapped: unmapped.map(|room| room.name.as_str()).collect(),
         has_feeds,
         is_reading: stored.is_reading && stored.state == ConnectionState::Off && bookings.is_none(),
-        bookings: bookings.map(|found| previewed(locale, &desk, &found)),
+        pairs: pairs.collect(),
+        bookings,
         is_on: stored.state == ConnectionState::On,
         version: stored.version,
     };
     desk.show(&mut context, Section::Channels, &text!(locale, "desk-sent"), &page)
-}
-
-fn previewed(locale: Locale, desk: &Desk, found: &BookingPreview) -> PreviewedBookings {
-    let pairs = found.pairs.iter().map(|pair| PreviewedPair {
-        name: format!("{} {}", crate::desk::words::portal(&pair.channel), pair.id),
-        arrival: format::day(locale, pair.check_in),
-        number: BookingNumber::from(pair.reservation).to_string(),
-        href: desk.href(&format!("/bookings/{}", pair.reservation)),
-    });
-    let BookingPreview { new, known, doubtful, is_partial, .. } = *found;
-    PreviewedBookings { new, known, doubtful, pairs: pairs.collect(), is_partial }
 }
 
 /// The free rooms, each price, and the restrictions that any of the nights has.
@@ -138,11 +125,8 @@ fn rows(locale: Locale, hotel: &Hotel, preview: &RoomPreview<'_>) -> Vec<Preview
     add(text!(locale, "desk-sent-available"), &|night| Some(night.available.to_string()));
     for rate in &preview.mapping.rates {
         add(words::price(locale, Some(preview.room), &rate.price), &|night| {
-            let amount = night.rates.prices.get(&rate.price);
-            Some(amount.map_or_else(
-                || closed.clone(),
-                |amount| format::amount_short(locale, *amount, hotel.currency),
-            ))
+            let Some(amount) = night.rates.prices.get(&rate.price) else { return Some(closed.clone()) };
+            Some(format::amount_short(locale, *amount, hotel.currency))
         });
     }
     add(text!(locale, "desk-sent-min-stay"), &|night| {
