@@ -5,7 +5,7 @@ use contracts::reservations::{
     OutageInput, Refusal, RemoveRoom, ReplaceFeedKey, RoomInput, RoomStatus, UpdateRoom,
 };
 use contracts::scope;
-use domain::{Date, RoomId, RoomTypeId};
+use domain::{Date, RoomId, RoomType, RoomTypeId};
 use group::Failure;
 use input::{Input, Record, Text};
 use poem::{Response, handler};
@@ -234,20 +234,15 @@ fn is_done<T: Record + Clone, V>(
 async fn with_counts(context: &PageContext, desk: &Desk, done: String) -> Result<String, PageError> {
     let hotel =
         context.client().call(&desk.call, contracts::reservations::GetHotel { hotel: desk.hotel.id }).await?;
+    let locale = context.locale;
     let (all, mut sentences) = (desk.rooms(context).await?, vec![done]);
     for own in hotel.room_types.iter().filter(|own| own.active) {
         let doors = all.iter().filter(|status| status.room.room_type == own.id).count() as u32;
         let has_fallen = desk.hotel.room_types.iter().any(|old| old.id == own.id && old.rooms > own.rooms);
         if has_fallen || doors > own.rooms {
-            let sentence = text!(
-                context.locale,
-                "desk-rooms-on-sale",
-                name = &own.name,
-                rooms = own.rooms,
-                doors = doors
-            );
-            sentences.push(sentence);
+            let RoomType { name, rooms, .. } = own;
+            sentences.push(text!(locale, "desk-rooms-on-sale", name = name, rooms = *rooms, doors = doors));
         }
     }
-    Ok(context.locale.language.join_sentences(&sentences))
+    Ok(locale.language.join_sentences(&sentences))
 }

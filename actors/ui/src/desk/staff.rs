@@ -188,9 +188,8 @@ pub(super) async fn remove(mut context: PageContext, fields: Fields) -> Result<R
     let hotel = desk.hotel.id;
     let back = desk.href("/staff");
     let Some(user) = user else {
-        return desk
-            .act(&mut context, RevokeInvitation { hotel, email }, "desk-invitation-revoked", &back)
-            .await;
+        let command = RevokeInvitation { hotel, email };
+        return desk.act(&mut context, command, "desk-invitation-revoked", &back).await;
     };
     let done = with_ended(&context, &desk, (user, None), text!(context.locale, "desk-role-revoked")).await?;
     let removed = context.client().call(&desk.call, RemoveStaff { hotel, user }).await;
