@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use contracts::reservations::BookForGuest;
-use group::{Call, Failure};
+use group::{Call, Failure, KeyedRequest};
 use input::Input;
 use poem::web::Multipart;
 use poem::{Response, handler};
@@ -53,7 +53,10 @@ pub(in crate::desk) async fn send(mut context: PageContext, parts: Multipart) ->
     };
     // Only a list that was shown is booked.
     let mode = if book && file_name.is_empty() { Mode::Import } else { Mode::DryRun };
-    let call = Call { deadline: tokio::time::Instant::now() + TIMEOUT, ..form.keyed(&context, &desk.call) };
+    let call = form.keyed(&context, &desk.call);
+    // A second post is recognised by its list. Its command differs, because the guests of the first are then in the way.
+    let keyed = call.key.map(|_| KeyedRequest::new(protocol::codec::hash128(&[list.as_bytes()]) as u64));
+    let call = Call { deadline: tokio::time::Instant::now() + TIMEOUT, keyed, ..call };
     let rooming_list = RoomingList { hotel: &desk.hotel, block: block.id, text: &list, locale };
     let result = rooming_list.run(context.client(), &call, mode).await;
     let Outcome { bookings, errors, reservations } = match result {
