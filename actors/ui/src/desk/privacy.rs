@@ -1,17 +1,26 @@
 //! Managers answer a guest's request for a copy of their data, or for its erasure.
 
-use contracts::reservations::{BookingNumber, ErasureObstacle, GuestRecord, GuestReservation, Payer};
+use std::time::Duration;
+
+use contracts::reservations::{
+    BookingNumber, ErasureObstacle, GuestRecord, GuestReservation, KeepReply, Payer,
+};
 use contracts::scope;
 use contracts::users::PrivacyRequest;
 use domain::{Date, ReservationId};
+use group::{Call, Replayed};
 use input::Input;
 use personal_data::{Kept, KeptKind, Obstacle, Records};
 use poem::{Response, handler};
-use serde::Serialize;
+use protocol::Slot;
+use serde::{Deserialize, Serialize};
 
 use super::frame::{Desk, Section};
 use crate::kit::download::export_file;
 use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, format, template, text};
+
+/// How long the page waits to store the result of an erasure.
+const KEEP_TIMEOUT: Duration = Duration::from_secs(3);
 
 #[derive(Clone, Input)]
 struct PrivacyForm {
@@ -66,7 +75,7 @@ struct FoundBooking {
     has_invoice: bool,
 }
 
-#[derive(Serialize)]
+#[derive(Serialize, Deserialize)]
 struct KeptData {
     text: String,
     /// The page of a guest record that stays.
@@ -95,18 +104,16 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
             people = Some(records.people()).filter(|people| people.len() > 1).unwrap_or_default();
         }
         if let Some(records) = records.filter(|_| people.is_empty()) {
-            let mut erased = None;
             match action {
                 Some(Action::Export) => {
                     return Ok(export_file(context.locale, &data.export(&desk.call, records).await?));
                 }
-                Some(Action::Erase) if confirmed => erased = data.erase(&desk.call, &records).await?.ok(),
+                Some(Action::Erase) if confirmed => {
+                    kept = erase(&context, &context.keyed(&desk.call, &fields), &records).await?;
+                }
                 Some(Action::Erase) => form.reject("/confirmed", text!(locale, "desk-erasure-unconfirmed")),
                 None => {}
             }
-            kept.extend(
-                erased.into_iter().flat_map(|all| all.kept).map(|one| kept_data(locale, &records, one)),
-            );
             let name = name.or_else(|| guest_id.and_then(|_| name_of(&records)));
             found = kept.is_empty().then(|| found_data(locale, &records, name));
         }
@@ -117,6 +124,19 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let form = if kept.is_empty() { form } else { Form::new(&context) };
     let page = PrivacyPage { form: form.view(), people, is_for_all, found, kept };
     desk.show(&mut context, Section::Privacy, &text!(locale, "desk-privacy-requests"), &page)
+}
+
+/// Erases the records, and returns the data that stays: nothing if there are obstacles, or no records. A second post finds no records,
+/// so the list is stored under the form's key. It has booking numbers and ids, and no personal data.
+async fn erase(context: &PageContext, call: &Call, records: &Records) -> Result<Vec<KeptData>, PageError> {
+    let call = Call { replayed: Some(Replayed::default()), ..call.clone() };
+    let Ok(erased) = context.personal_data().erase(&call, records).await? else { return Ok(Vec::new()) };
+    let kept: Vec<_> = erased.kept.into_iter().map(|one| kept_data(context.locale, records, one)).collect();
+    let (Some(_), Ok(json)) = (call.key, serde_json::to_string(&kept)) else { return Ok(kept) };
+    // The erasure may have used up the call's time, and it is done even if the list cannot be stored.
+    let call = Call { deadline: tokio::time::Instant::now() + KEEP_TIMEOUT, ..call };
+    let first = context.client().call(&call, KeepReply { slot: Slot::default(), json }).await;
+    Ok(first.ok().and_then(|json| serde_json::from_str(&json).ok()).unwrap_or(kept))
 }
 
 /// The name of the guest record, or of the person in the register.
