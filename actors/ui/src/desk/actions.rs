@@ -9,10 +9,10 @@ use domain::{Date, Money};
 use input::{Input, Text};
 use poem::{Response, handler};
 
-use super::booking::{MinorUnits, Opened, StayNumber, departure, final_invoice};
+use super::booking::{MinorUnits, Opened, Posted, StayNumber, departure, final_invoice};
 use super::frame::Desk;
 use super::words;
-use crate::kit::{Fields, Form, PageContext, PageError, format, text};
+use crate::kit::{PageContext, PageError, format, text};
 
 /// The value of the field `action` of a form whose page has shown the warnings.
 pub(super) const ANYWAY: &str = "anyway";
@@ -42,63 +42,58 @@ struct Pressed {
 }
 
 #[handler]
-pub(super) async fn check_in(context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    act(context, &fields, Some(DeskAction::CheckIn)).await
+pub(super) async fn check_in(Posted(opened): Posted) -> Result<Response, PageError> {
+    act(opened, Some(DeskAction::CheckIn)).await
 }
 
 #[handler]
-pub(super) async fn check_out(context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    act(context, &fields, Some(DeskAction::CheckOut)).await
+pub(super) async fn check_out(Posted(opened): Posted) -> Result<Response, PageError> {
+    act(opened, Some(DeskAction::CheckOut)).await
 }
 
 #[handler]
-pub(super) async fn no_show(context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    act(context, &fields, Some(DeskAction::NoShow)).await
+pub(super) async fn no_show(Posted(opened): Posted) -> Result<Response, PageError> {
+    act(opened, Some(DeskAction::NoShow)).await
 }
 
 #[handler]
-pub(super) async fn undo(context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    act(context, &fields, None).await
+pub(super) async fn undo(Posted(opened): Posted) -> Result<Response, PageError> {
+    act(opened, None).await
 }
 
 /// Without a `wanted` action, it undoes the one that the form names.
-async fn act(
-    mut context: PageContext,
-    fields: &Fields,
-    wanted: Option<DeskAction>,
-) -> Result<Response, PageError> {
-    let Pressed { stay, back, action, fee } = Form::<Pressed>::of_button(&context, fields)?;
-    let opened = Opened::for_form(&mut context, fields).await?;
-    let Opened { desk, reservation: found } = &opened;
+async fn act(opened: Opened, wanted: Option<DeskAction>) -> Result<Response, PageError> {
+    let Pressed { stay, back, action, fee } = opened.button()?;
+    let Opened { context, desk, reservation: before, .. } = &opened;
     let booking = opened.href();
     let own = stay.map(|stay| format!("stay={stay}")).unwrap_or_default();
-    if wanted == Some(DeskAction::CheckOut) && fee.is_none() && departure::is_early(&context, found, stay) {
-        return Ok(context.redirect(&format!("{booking}/departure?{own}")));
+    if wanted == Some(DeskAction::CheckOut) && fee.is_none() && departure::is_early(&opened, stay) {
+        return Ok(opened.redirect(&format!("{booking}/departure?{own}")));
     }
     let keep_price = action == KEEP_PRICE;
     if let Some(wanted) = wanted.filter(|_| action != ANYWAY && !keep_price && fee.is_none()) {
-        let doors = desk.rooms_of(&context, found).await?;
-        let stays = due(&context, &opened, wanted, stay);
-        if !warnings(&context, &opened, wanted, &stays, &doors).is_empty() {
+        let doors = desk.rooms_of(context, before).await?;
+        let stays = due(&opened, wanted, stay);
+        if !warnings(&opened, wanted, &stays, &doors).is_empty() {
             let key = if wanted == DeskAction::CheckIn {
                 "desk-check-in-not-done"
             } else {
                 "desk-check-out-not-done"
             };
             let why =
-                text!(context.locale, key, name = words::subject(context.locale, found, stay, &doors.rooms));
-            let payer = if wanted == DeskAction::CheckOut { debtor(found, &stays) } else { Payer::Booker };
-            return Ok(context.redirect_with(&opened.tab_href(payer), "heed", why));
+                text!(context.locale, key, name = words::subject(context.locale, before, stay, &doors.rooms));
+            let payer = if wanted == DeskAction::CheckOut { debtor(before, &stays) } else { Payer::Booker };
+            return Ok(opened.redirect_with(&opened.tab_href(payer), "heed", why));
         }
     }
     let call = &desk.call;
-    let reservation = found.id;
+    let reservation = before.id;
     let expect = None;
     let result = match wanted {
         Some(DeskAction::CheckIn) => context.attempt(call, CheckIn { reservation, stay, expect }).await?,
         Some(DeskAction::NoShow) => context.attempt(call, NoShow { reservation, stay, expect }).await?,
         Some(DeskAction::CheckOut) => {
-            let penalty = fee.map(|fee| Money::new(fee, found.currency));
+            let penalty = fee.map(|fee| Money::new(fee, before.currency));
             context.attempt(call, CheckOut { reservation, stay, penalty, keep_price, expect }).await?
         }
         None => {
@@ -108,20 +103,18 @@ async fn act(
     };
     // Only the booking offers the ways to go on after an overstay.
     let is_overstayed = matches!(result, Err(Refusal::Overstayed { .. }));
-    let block = found.origin.block.filter(|_| back == "block").map(|block| super::blocks::href(desk, block));
+    let block = before.origin.block.filter(|_| back == "block").map(|block| super::blocks::href(desk, block));
     let back =
         if back == "booking" || is_overstayed { booking } else { block.unwrap_or_else(|| desk.href("")) };
     let done = format!("{back}?done={reservation}&{own}");
     let done = done.trim_end_matches('&');
-    let refusal = match result {
+    match result {
         Ok(reservation) if action == WITH_INVOICE => {
-            return final_invoice::issue(&mut context, &Opened { reservation, ..opened }, done).await;
+            final_invoice::issue(&Opened { reservation, ..opened }, done).await
         }
-        Ok(_) => return Ok(context.redirect(done)),
-        Err(refusal) => refusal,
-    };
-    let why = words::refusal(&context, &refusal);
-    Ok(context.redirect_with(&back, "failed", why))
+        Ok(_) => Ok(opened.redirect(done)),
+        Err(refusal) => Ok(opened.redirect_with(&back, "failed", words::refusal(context, &refusal))),
+    }
 }
 
 /// The payer to ask at a check-out: a guest who leaves and has to pay, or else the first other one who has.
@@ -143,8 +136,7 @@ pub(super) const fn name(action: DeskAction) -> &'static str {
 /// The stays for which the time of an action has come: of all, or of the one that is `named`. An early departure and an overstay
 /// need a choice first.
 pub(super) fn due<'a>(
-    context: &PageContext,
-    Opened { desk, reservation }: &'a Opened,
+    Opened { context, desk, reservation, .. }: &'a Opened,
     action: DeskAction,
     named: Option<u16>,
 ) -> Vec<&'a Stay> {
@@ -179,7 +171,7 @@ pub(super) fn is_over(context: &PageContext, desk: &Desk, departure: Date) -> bo
 }
 
 /// The action that has given a stay its status, if that was on this business date.
-pub(super) fn reversible(Opened { desk, reservation }: &Opened, stay: &Stay) -> Option<DeskAction> {
+pub(super) fn reversible(Opened { desk, reservation, .. }: &Opened, stay: &Stay) -> Option<DeskAction> {
     let (action, event) = match stay.state {
         StayState::Expected => return None,
         StayState::InHouse => (DeskAction::CheckIn, TimelineEvent::CheckedIn),
@@ -192,16 +184,15 @@ pub(super) fn reversible(Opened { desk, reservation }: &Opened, stay: &Stay) -> 
 
 /// The reasons to hesitate before an action. The last guests to leave are asked for the whole balance, and others for their own.
 pub(super) fn warnings(
-    context: &PageContext,
-    Opened { reservation, .. }: &Opened,
+    Opened { context, reservation, .. }: &Opened,
     action: DeskAction,
     stays: &[&Stay],
     doors: &RoomSelection,
 ) -> Vec<String> {
     let mut warnings: Vec<String> = Vec::new();
     if action == DeskAction::CheckIn {
-        let found = stays.iter().filter_map(|stay| stay.room_warning(doors));
-        warnings.extend(found.map(|warning| words::room_warning(context.locale, warning)));
+        let of_rooms = stays.iter().filter_map(|stay| stay.room_warning(doors));
+        warnings.extend(of_rooms.map(|warning| words::room_warning(context.locale, warning)));
         warnings.dedup();
     } else if action == DeskAction::CheckOut && !stays.is_empty() {
         let is_last = reservation.stays.iter().all(|stay| stay.state.has_ended() || stays.contains(&stay));

@@ -17,6 +17,7 @@ pub(super) mod mails;
 mod money;
 pub(super) mod moves;
 pub(super) mod next;
+mod opened;
 pub(super) mod portal;
 pub(super) mod postings;
 pub(super) mod price;
@@ -29,21 +30,19 @@ pub(super) mod void;
 
 pub(super) use collection::{change_deadline, charge_again, send_link, waive};
 pub(super) use money::take_payment;
+pub(super) use opened::{Opened, Posted};
 
 use contracts::channels::{ChannelPayment, ChannelTouristTax};
-use contracts::reservations::{
-    BookingNumber, GetReservation, Payer, Refusal, Reservation, Source, Status, Stay,
-};
-use contracts::scope;
-use group::Failure;
-use input::{Input, Int};
+use contracts::payments::ListReservationPayments;
+use contracts::reservations::{BookingNumber, Payer, Reservation, Source, Status, Stay};
+use input::Int;
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::frame::{Desk, Section};
+use self::bill::Bill;
+use self::opened::Link;
 use super::words;
-use crate::kit::form::FormState;
-use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, format, template, text};
+use crate::kit::{Locale, PageError, format, template, text};
 use crate::parts::prose::invoice_text;
 use crate::parts::view::{HotelView, StaySummary};
 
@@ -59,8 +58,7 @@ struct BookingPage<'a> {
     /// The name and the page of its block.
     of_block: Option<(String, String)>,
     next: next::NextActions,
-    reinstate: Option<FormView>,
-    cancelled_rooms: Vec<(u16, String)>,
+    reinstate: corrections::Reinstatement,
     invoice_notes: final_invoice::InvoiceNotes,
     rooms: Vec<rooms::RoomRow>,
     requests: Option<&'a str>,
@@ -110,54 +108,51 @@ struct Details<'a> {
 }
 
 #[handler]
-pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
-    let Opened { desk, reservation } = &opened;
+pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
+    let Opened { context, fields, desk, reservation } = &opened;
     // The lists of Today know that something is due, but not from whom.
     let owes = |payer: &Payer| reservation.due_from(*payer) > 0;
     if fields.has("owing")
         && !owes(&Payer::Booker)
         && let Some(payer) = reservation.totals_by_payer().into_keys().find(owes)
     {
-        return Ok(context.redirect(&opened.tab_href(payer)));
+        return Ok(opened.redirect(&opened.tab_href(payer)));
     }
-    let (doors, history, bill, terms, guest, company) = futures::join!(
-        desk.rooms_of(&context, reservation),
-        history::read(&context, &opened),
-        bill::view(&context, desk, reservation),
-        collection::view(&context, desk, reservation),
-        guest::view(&context, desk, reservation),
-        company::view(&context, desk, reservation),
+    let (bill, payments, issued, guest) = futures::join!(
+        Bill::read(&opened),
+        opened.call(ListReservationPayments { reservation: reservation.id }),
+        invoice::issued(&opened),
+        guest::view(&opened),
     );
-    let doors = doors?;
-    let invoice_notes = final_invoice::notes(&context, &opened).await?;
-    let actions = next::Actions { context: &context, opened: &opened, doors: &doors };
+    // The page is shown without payments, and without the mails about them, while their service is unavailable.
+    let payments = payments.ok();
+    let (bill, issued) = (bill?, issued?);
+    let actions = next::Actions { opened: &opened, doors: &bill.doors };
     let page = BookingPage {
         href: opened.href(),
-        head: head(&context, &opened),
-        of_block: super::blocks::link(&context, desk, reservation).await?,
-        next: actions.of_booking(fields.has("done").then_some(opened.link(&context, &fields)?.stay)),
-        reinstate: corrections::reinstate_form(&context, &opened),
-        cancelled_rooms: corrections::cancelled_rooms(&opened),
-        invoice_notes,
+        head: head(&opened),
+        of_block: super::blocks::link(context, desk, reservation).await?,
+        next: actions.of_booking(fields.has("done").then_some(opened.link()?.stay)),
+        reinstate: corrections::reinstatement(&opened),
+        invoice_notes: final_invoice::notes(&opened).await?,
         rooms: rooms::rows(&actions),
         requests: reservation.booker.requests.as_deref(),
         portal_notes: portal_notes(context.locale, reservation),
         missing: super::closures::missing(reservation).filter(|_| opened.can_change()),
-        details: details(&context, &opened),
-        history: history::view(&context, &opened, &doors.rooms, &history.0),
-        mails: mails::view(&context, &opened, &history),
-        bill: bill?,
-        terms: terms?,
+        details: details(&opened),
+        history: history::view(&bill),
+        mails: mails::view(&bill, payments.as_deref().unwrap_or_default()),
+        bill: bill::view(&bill, payments.as_deref(), &issued).await,
+        terms: collection::view(&opened),
         guest: guest?,
-        company: company?,
+        company: company::view(&bill),
     };
     let title = guest_texts::guest_name(context.locale, &reservation.booker.guest.name);
-    desk.show(&mut context, Section::Other, &title, &page)
+    opened.show(&title, &page)
 }
 
-fn head(context: &PageContext, opened: &Opened) -> Head {
-    let Opened { desk, reservation } = opened;
+fn head(opened: &Opened) -> Head {
+    let Opened { context, desk, reservation, .. } = opened;
     let locale = context.locale;
     let status = reservation.status();
     let check_in = reservation.dates().check_in();
@@ -183,8 +178,7 @@ fn head(context: &PageContext, opened: &Opened) -> Head {
     let source = &reservation.origin.source;
     let is_named = words::portal_of(source).is_some();
     let at_portal = portal::number(source).filter(|_| is_named);
-    let may_set_portal =
-        reservation.may_set_portal() && reservation.was_confirmed() && reservation.booker.erased_at.is_none();
+    let may_set_portal = reservation.may_set_portal() && opened.can_bill();
     let set_portal = if at_portal.is_some() { "desk-portal-correct" } else { "desk-portal-enter" };
     Head {
         source: format!("{} {}", words::source(locale, source), at_portal.unwrap_or(""))
@@ -202,12 +196,12 @@ fn head(context: &PageContext, opened: &Opened) -> Head {
         can_change_stay,
         can_change_price: can_change_stay && desk.today < reservation.departure(),
         can_add: can_change_stay && status != Status::Held,
-        can_leave_early: departure::is_early(context, reservation, None),
+        can_leave_early: departure::is_early(opened, None),
         can_cancel: status == Status::Held || (status == Status::Confirmed && is_cancellable),
     }
 }
 
-fn details<'a>(context: &PageContext, Opened { desk, reservation }: &'a Opened) -> Details<'a> {
+fn details<'a>(Opened { context, desk, reservation, .. }: &'a Opened) -> Details<'a> {
     let locale = context.locale;
     let details = &reservation.booker.details;
     let hotel = HotelView {
@@ -275,131 +269,5 @@ fn booked(locale: Locale, reservation: &Reservation) -> String {
                 format::amount(locale, reservation.portal_money().commission, reservation.currency);
             text!(locale, "desk-booked-at-portal", name = name, at = &at, commission = &commission)
         }
-    }
-}
-
-/// A booking of the hotel in the URL.
-pub(super) struct Opened {
-    pub desk: Desk,
-    pub reservation: Reservation,
-}
-
-/// The parameters of a link to one of the booking's forms, which `desk/booking/form.html` passes on.
-#[derive(Clone, Input, Serialize)]
-struct Link {
-    #[input(Option<StayNumber>)]
-    stay: Option<u16>,
-    /// Whether the dialog of the tape chart shows the form.
-    #[input(default)]
-    in_dialog: bool,
-    #[input(skip)]
-    booking: String,
-}
-
-impl Opened {
-    /// Opens the booking of the route. The amounts in forms are then in its currency.
-    pub async fn of(context: &mut PageContext) -> Result<Self, PageError> {
-        let (hotel, reservation): (String, String) = (context.param("hotel")?, context.param("reservation")?);
-        Self::read(context, &hotel, &reservation).await
-    }
-
-    /// As [`Self::of`], for a posted form, with a [keyed](PageContext::keyed) call.
-    pub async fn for_form(context: &mut PageContext, fields: &Fields) -> Result<Self, PageError> {
-        context.check_form(fields)?;
-        let mut opened = Self::of(context).await?;
-        opened.desk.call = context.keyed(&opened.desk.call, fields);
-        Ok(opened)
-    }
-
-    async fn read(context: &mut PageContext, hotel: &str, reservation: &str) -> Result<Self, PageError> {
-        let desk = Desk::open(context, hotel, scope::DESK_WRITE).await?;
-        let reservation = reservation.parse().map_err(|_| PageError::NotFound)?;
-        let reservation = context.find(&desk.call, GetReservation { reservation }).await?;
-        context.currency = reservation.currency;
-        (reservation.hotel == desk.hotel.id).then_some(Self { desk, reservation }).ok_or(PageError::NotFound)
-    }
-
-    /// Returns to the booking, which shows the result, or the reason for a refusal. `section` follows its path.
-    fn show_result<R: contracts::Explain + std::fmt::Debug>(
-        &self,
-        mut context: PageContext,
-        result: Result<String, Failure<R>>,
-        section: &str,
-    ) -> Result<Response, PageError> {
-        match result {
-            Ok(done) if done.is_empty() => {}
-            Ok(done) => context.flash("", done),
-            Err(Failure::Refused(refusal)) => {
-                let why = wording::for_staff(context.locale, &refusal);
-                context.flash("failed", why);
-            }
-            Err(failure) => return Err(failure.into()),
-        }
-        Ok(context.redirect(&format!("{}{section}", self.href())))
-    }
-
-    /// The same for an action that mails the guest.
-    fn show_mailed<R: contracts::Explain + std::fmt::Debug>(
-        &self,
-        mut context: PageContext,
-        result: Result<String, Failure<R>>,
-    ) -> Result<Response, PageError> {
-        let Ok(sent) = result else { return self.show_result(context, result, "") };
-        let (tone, text) = super::words::mailed(
-            &context,
-            self.reservation.booker.guest.email.as_deref().unwrap_or_default(),
-            sent,
-        );
-        Ok(context.redirect_with(&self.href(), tone, text))
-    }
-
-    pub fn href(&self) -> String {
-        self.desk.href(&format!("/bookings/{}", self.reservation.id))
-    }
-
-    fn link(&self, context: &PageContext, fields: &Fields) -> Result<Link, PageError> {
-        let link = Form::<Link>::new(context).read(fields).ok_or(PageError::BadRequest)?;
-        Ok(Link { booking: self.href(), ..link })
-    }
-
-    /// The stay that a link names, if it names one.
-    fn stay(&self, link: &Link) -> Result<Option<&Stay>, PageError> {
-        link.stay.map(|number| self.reservation.stay(number).ok_or(PageError::NotFound)).transpose()
-    }
-
-    /// The title of a form for one room or for the booking: `Move · Room 12`. `action` is the key of a message.
-    async fn title(
-        &self,
-        context: &PageContext,
-        action: &str,
-        stay: Option<u16>,
-    ) -> Result<String, PageError> {
-        let doors = match stay {
-            Some(_) => self.desk.rooms_of(context, &self.reservation).await?.rooms,
-            None => Vec::new(),
-        };
-        let subject = words::subject(context.locale, &self.reservation, stay, &doors);
-        Ok(format!("{} · {subject}", text!(context.locale, action)))
-    }
-
-    fn can_change(&self) -> bool {
-        let is_open =
-            matches!(self.reservation.status(), Status::Held | Status::Confirmed | Status::CheckedIn);
-        is_open && self.reservation.booker.erased_at.is_none()
-    }
-}
-
-/// As [`FormState::outcome`], with the words for staff.
-fn outcome<T>(
-    context: &PageContext,
-    form: &mut FormState,
-    result: Result<T, Failure<Refusal>>,
-) -> Result<Option<T>, PageError> {
-    match result {
-        Err(Failure::Refused(refusal)) if refusal != Refusal::Changed => {
-            form.fail(text!(context.locale, "form-failed"), words::refusal(context, &refusal));
-            Ok(None)
-        }
-        result => form.outcome(result),
     }
 }

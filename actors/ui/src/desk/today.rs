@@ -131,9 +131,9 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let problems = problems::view(&context, &desk.call, Some(desk.hotel.id));
     let mut done = None;
     if let Some(reservation) = acted {
-        let opened = Opened { desk, reservation };
+        let opened = Opened { context: context.clone(), fields: Fields::default(), desk, reservation };
         let stay = fields.one::<StayNumber, u16>("stay");
-        done = Actions { context: &context, opened: &opened, doors: &doors }.done(stay);
+        done = Actions { opened: &opened, doors: &doors }.done(stay);
         desk = opened.desk;
     }
     let rows = Lists { context: &context, desk: &desk, doors: &doors };

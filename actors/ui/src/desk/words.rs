@@ -74,6 +74,16 @@ pub(super) fn room_numbers<'a>(stays: impl IntoIterator<Item = &'a Stay>, rooms:
     stays.into_iter().filter_map(of_stay).collect::<Vec<_>>().join(", ")
 }
 
+/// The guest of a room, or else the booker.
+pub(super) fn guest<'a>(reservation: &'a Reservation, stay: &'a Stay) -> &'a str {
+    stay.guest_name.as_ref().unwrap_or(&reservation.booker.guest.name)
+}
+
+/// The booker's address; empty without one.
+pub(super) fn email(reservation: &Reservation) -> &str {
+    reservation.booker.guest.email.as_deref().unwrap_or_default()
+}
+
 /// The name of a stay at the desk: `Room 12`, or without a door `Double for Ada Lovelace`. Never its number in the booking, which
 /// would be taken for a door.
 pub(super) fn room_name(
@@ -82,8 +92,7 @@ pub(super) fn room_name(
     stay: &Stay,
     rooms: &[RoomStatus],
 ) -> String {
-    let guest =
-        &guest_texts::guest_name(locale, stay.guest_name.as_ref().unwrap_or(&reservation.booker.guest.name));
+    let guest = &guest_texts::guest_name(locale, guest(reservation, stay));
     // The door of a room that was cancelled may be that of another one now.
     match room_numbers(reservation.stay(stay.number), rooms) {
         doors if doors.is_empty() => {

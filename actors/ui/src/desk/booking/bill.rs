@@ -2,21 +2,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use contracts::payments::ListReservationPayments;
+use contracts::payments::Payment;
 use contracts::reservations::{
-    Company, FolioItem, FolioLine, GetCompany, Nights, Payer, Reservation, RoomStatus,
+    Company, FolioItem, FolioLine, GetCompany, InvoiceStatus, Nights, Payer, RoomSelection,
 };
 use contracts::scope;
-use input::{Input, List, Text};
+use input::{Input, List, Record, Text};
 use poem::Response;
 use serde::Serialize;
 
 use super::history::{self, Names};
 use super::{Opened, StayNumber, corrections, invoice, money, postings};
-use crate::desk::frame::Desk;
 use crate::desk::words;
 use crate::kit::form::{Choice, FormState};
-use crate::kit::{Form, FormView, PageContext, PageError, format, text};
+use crate::kit::{Form, FormView, PageError, format, text};
 
 /// The [values](Row::value) of the rows that are ticked.
 pub(super) type Ticked = List<Text<1, 10_000>, 1, 4_000>;
@@ -40,35 +39,24 @@ pub(super) struct Tab {
     open: String,
 }
 
-impl Tab {
-    pub fn of(context: &PageContext) -> Result<Self, PageError> {
-        Form::<Self>::new(context).read(&context.query()).ok_or(PageError::NotFound)
+impl Opened {
+    pub(super) fn tab(&self) -> Result<Tab, PageError> {
+        Form::<Tab>::new(&self.context).read(&self.context.query()).ok_or(PageError::NotFound)
     }
 
-    /// Returns to the tab, where the form with this name has what was typed.
-    pub fn again(
+    /// Returns to a tab with the notice of a form's success. Without one, the form with this name has what was typed, and its errors.
+    pub(super) fn back_to_tab(
         &self,
-        context: &mut PageContext,
-        opened: &Opened,
+        tab: &Tab,
+        done: Option<String>,
         name: &str,
         form: &FormState,
     ) -> Response {
-        let address = format!("{}?payer={}&open={name}", opened.href(), self.payer);
-        form.redirect(context, &address).unwrap_or_else(|| context.redirect(&address))
-    }
-
-    /// The other end of [`Self::again`].
-    pub fn restore(&self, context: &PageContext, name: &str, form: &mut FormState) {
-        if self.open == name {
-            form.restore(context, &context.query());
+        if let Some(done) = done {
+            return self.redirect_with(&self.tab_href(tab.payer), "", done);
         }
-    }
-}
-
-impl Opened {
-    /// The address of a payer's tab.
-    pub(in crate::desk) fn tab_href(&self, payer: Payer) -> String {
-        self.href() + &query(payer)
+        let address = format!("{}?payer={}&open={name}", self.href(), tab.payer);
+        self.redirect(&form.address(&self.context, &address).unwrap_or(address))
     }
 }
 
@@ -137,29 +125,24 @@ pub(super) struct Row {
     parts: Vec<Row>,
 }
 
-/// The tab of a booking that is shown, with the names of its rooms, companies and authors.
+/// A booking with the tab that is shown, and with the names of its rooms, companies and authors.
+#[derive(derive_more::Deref)]
 pub(super) struct Bill<'a> {
-    pub context: &'a PageContext,
-    pub desk: &'a Desk,
-    pub reservation: &'a Reservation,
+    #[deref]
+    pub opened: &'a Opened,
     pub tab: Tab,
-    pub doors: Vec<RoomStatus>,
+    pub doors: RoomSelection,
     /// That of the booking, and any other that has a line or is in the routing.
     pub companies: Vec<Company>,
-    names: Names,
+    pub names: Names,
 }
 
 pub(super) async fn view(
-    context: &PageContext,
-    desk: &Desk,
-    reservation: &Reservation,
-) -> Result<BillView, PageError> {
-    let (bill, payments, issued) = futures::join!(
-        Bill::read(context, desk, reservation),
-        context.client().call(&desk.call, ListReservationPayments { reservation: reservation.id }),
-        invoice::issued(context, desk, reservation),
-    );
-    let bill = bill?;
+    bill: &Bill<'_>,
+    payments: Option<&[Payment]>,
+    issued: &[InvoiceStatus],
+) -> BillView {
+    let Opened { context, reservation, .. } = bill.opened;
     let folio = &reservation.folio;
     let payer = bill.tab.payer;
     let mut balances = folio.balances();
@@ -179,11 +162,10 @@ pub(super) async fn view(
         0 => "desk-balance",
         _ => "desk-owed-to-guest",
     };
-    // The page is shown without payments while their service is unavailable.
-    let money = if payer.company().is_none() { Some(money::view(&bill, payments.ok()).await) } else { None };
+    let money = if payer.company().is_none() { Some(money::view(bill, payments).await) } else { None };
     let reversals =
         (1..).zip(&folio.lines).filter(|(_, line)| line.payer == payer && line.reverses.is_some());
-    Ok(BillView {
+    BillView {
         query: query(payer),
         tabs: has_lines.iter().filter(|_| has_lines.len() > 1).map(tab).collect(),
         has_folio: reservation.was_confirmed(),
@@ -191,21 +173,17 @@ pub(super) async fn view(
         reversals: bill.rows(reversals.collect(), false),
         label: text!(context.locale, label),
         balance: bill.price(if payer.company().is_some() { balance } else { balance.abs() }),
-        forms: (reservation.was_confirmed() && reservation.booker.erased_at.is_none())
-            .then(|| postings::forms(&bill)),
-        write_off: corrections::write_off_form(&bill),
+        forms: bill.can_bill().then(|| postings::forms(bill)),
+        write_off: corrections::write_off_form(bill),
         money,
-        invoices: invoice::list(&bill, &issued?),
-    })
+        invoices: invoice::list(bill, issued),
+    }
 }
 
 impl<'a> Bill<'a> {
-    pub async fn read(
-        context: &'a PageContext,
-        desk: &'a Desk,
-        reservation: &'a Reservation,
-    ) -> Result<Self, PageError> {
-        let tab = Tab::of(context)?;
+    pub async fn read(opened: &'a Opened) -> Result<Self, PageError> {
+        let Opened { context, desk, reservation, .. } = opened;
+        let tab = opened.tab()?;
         let folio = &reservation.folio;
         let routed = [folio.routing.rooms, folio.routing.others].map(|paid_by| paid_by.company());
         let mut ids: BTreeSet<_> = folio.lines.iter().filter_map(|line| line.payer.company()).collect();
@@ -214,15 +192,21 @@ impl<'a> Bill<'a> {
         for company in ids {
             companies.push(context.find(&desk.call, GetCompany { hotel: reservation.hotel, company }).await?);
         }
-        let (doors, names) = futures::join!(
-            desk.rooms_of(context, reservation),
-            history::names(context, desk, reservation, &[])
-        );
-        Ok(Self { context, desk, reservation, tab, doors: doors?.rooms, companies, names })
+        let (doors, names) = futures::join!(desk.rooms_of(context, reservation), history::names(opened));
+        Ok(Self { opened, tab, doors: doors?, companies, names })
     }
 
-    pub fn price(&self, minor: i64) -> String {
-        format::amount(self.context.locale, minor, self.reservation.currency)
+    /// The view of the form with this name. It is the other end of [`Opened::back_to_tab`].
+    pub fn restored<T: Record + Clone>(&self, name: &str, form: &mut Form<T>) -> FormView {
+        if self.tab.open == name {
+            form.restore(&self.context, &self.context.query());
+        }
+        form.view_for(name)
+    }
+
+    /// An amount as it is typed.
+    pub fn typed(&self, minor: i64) -> String {
+        format::amount_field(self.locale(), minor, self.reservation.currency)
     }
 
     /// Whether the user may refund, void, discount and write off.
@@ -234,9 +218,9 @@ impl<'a> Bill<'a> {
     pub fn name_of(&self, payer: Payer) -> String {
         let company = self.companies.iter().find(|company| Some(company.id) == payer.company());
         match (self.reservation.stay_of_payer(payer), company) {
-            (Some(stay), _) => words::room_name(self.context.locale, self.reservation, stay, &self.doors),
+            (Some(stay), _) => words::room_name(self.locale(), &self.reservation, stay, &self.doors.rooms),
             (_, Some(company)) => company.details.name.clone(),
-            (None, None) => guest_texts::guest_name(self.context.locale, &self.reservation.booker.guest.name),
+            (None, None) => guest_texts::guest_name(self.locale(), &self.reservation.booker.guest.name),
         }
     }
 
@@ -270,7 +254,7 @@ impl<'a> Bill<'a> {
     }
 
     fn reduced_by(&self, discount: &FolioLine) -> Option<String> {
-        let locale = self.context.locale;
+        let locale = self.locale();
         let mut nights = 0_u32;
         let mut others = BTreeSet::new();
         for line in discount.reduces.iter().filter_map(|share| self.reservation.folio.line(share.line)) {
@@ -309,8 +293,8 @@ impl<'a> Bill<'a> {
     }
 
     fn row(&self, lines: &[(u32, &FolioLine)]) -> Row {
-        let locale = self.context.locale;
-        let reservation = self.reservation;
+        let locale = self.locale();
+        let reservation = &self.reservation;
         let (number, first) = lines[0];
         let dates = || lines.iter().map(|(_, line)| line.date);
         let mut dates =
@@ -360,7 +344,7 @@ impl<'a> Bill<'a> {
             value: lines.iter().map(|(number, _)| number.to_string()).collect::<Vec<_>>().join(","),
             room: first.stay.filter(|_| has_rooms).map(|stay| self.name_of(Payer::Guest(stay))),
             text,
-            dates: words::nights(self.context, dates),
+            dates: words::nights(&self.context, dates),
             reason: first.reason.clone(),
             by: first.by.as_ref().and_then(|by| self.names.get(by)).cloned(),
             amount: self.price(lines.iter().map(|(_, line)| line.amount).sum()),
@@ -373,7 +357,7 @@ impl<'a> Bill<'a> {
             moved_from: former.map(|payer| (payer.to_string(), self.name_of(payer))),
             can_reverse: first.is_reversible() && is_incidental && first.by.is_some(),
             reversal: (first.is_reversible() && !is_incidental && may_reverse)
-                .then(|| corrections::reversal_form(self.context, number)),
+                .then(|| corrections::reversal_form(&self.context, number)),
             parts,
         }
     }

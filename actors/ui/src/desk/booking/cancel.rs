@@ -7,10 +7,9 @@ use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::{Link, MinorUnits, Opened, outcome};
-use crate::desk::frame::Section;
+use super::{Link, MinorUnits, Opened};
 use crate::desk::words;
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
+use crate::kit::{Form, FormView, PageError, format, template, text};
 
 #[derive(Clone, Input)]
 struct Cancellation {
@@ -52,18 +51,17 @@ struct CancelPage {
 template!(CancelPage, "desk/booking/cancel.html");
 
 #[handler]
-pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
-    let Opened { desk, reservation } = &opened;
-    let link = opened.link(&context, &fields)?;
+pub(in crate::desk) async fn show(opened: Opened) -> Result<Response, PageError> {
+    let Opened { context, desk, reservation, .. } = &opened;
+    let link = opened.link()?;
     let locale = context.locale;
     let now = context.hotel_now;
-    let mut form = Form::<Cancellation>::new(&context);
+    let mut form = Form::<Cancellation>::new(context);
     form.set_version(reservation.version);
-    if form.submitted(&context, &fields)?.is_some()
-        && let Some(done) = send(&context, &opened, &mut form, link.stay).await?
+    if opened.submitted(&mut form)?.is_some()
+        && let Some(done) = send(&opened, &mut form, link.stay).await?
     {
-        return Ok(context.redirect_with(&link.booking, "", done));
+        return Ok(opened.back("", done));
     }
     let (total, refund, fee) = if let Some(stay) = link.stay {
         let cancel = CancelRoom {
@@ -75,10 +73,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         };
         let change = match context.preview(&desk.call, cancel).await? {
             Ok(cancelled) => cancelled.change,
-            Err(refusal) => {
-                let why = words::refusal(&context, &refusal);
-                return Ok(context.redirect_with(&link.booking, "failed", why));
-            }
+            Err(refusal) => return Ok(opened.back("failed", words::refusal(context, &refusal))),
         };
         let mut others = reservation.clone();
         others.stays.retain(|other| other.number != stay);
@@ -91,7 +86,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
     form.fill("/fee", fee.to_string());
     let price = |minor: i64| format::amount(locale, minor, reservation.currency);
     let action = if link.stay.is_some() { "desk-cancel-room" } else { "desk-cancel-booking" };
-    let title = opened.title(&context, action, link.stay).await?;
+    let title = opened.title(action, link.stay).await?;
     let page = CancelPage {
         link,
         form: form.view(),
@@ -103,17 +98,17 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         has_card: reservation.dues.card.is_some(),
         was_paid_by_card: reservation.accepted_payments().any(|payment| payment.is_at_bank()),
     };
-    desk.show(&mut context, Section::Other, &title, &page)
+    opened.show(&title, &page)
 }
 
 /// Returns the notice of the cancellation. `None` after a refusal, which the form then shows.
 async fn send(
-    context: &PageContext,
-    Opened { desk, reservation: before }: &Opened,
+    opened: &Opened,
     form: &mut Form<Cancellation>,
     stay: Option<u16>,
 ) -> Result<Option<String>, PageError> {
-    let locale = context.locale;
+    let Opened { desk, reservation: before, .. } = opened;
+    let locale = opened.locale();
     let Cancellation { keep, fee, amount, refund_now } = form.value.clone();
     let refunds_at_day_end = !refund_now;
     let kept = match (keep, amount) {
@@ -127,19 +122,17 @@ async fn send(
     };
     let reservation = before.id;
     let penalty = Some(Money::new(kept, before.currency));
-    let (call, expect): (_, Option<u32>) = (form.keyed(context, &desk.call), form.opened_with());
+    let expect = form.opened_with::<u32>();
     let refund = if let Some(stay) = stay {
-        let result = context
-            .client()
-            .call(&call, CancelRoom { reservation, expect, stay, penalty, refunds_at_day_end })
-            .await;
-        result.map(|cancelled| (cancelled.change.refund, cancelled.reservation.billing.refund_due_at))
+        let cancelled =
+            opened.send(form, CancelRoom { reservation, expect, stay, penalty, refunds_at_day_end }).await?;
+        cancelled.map(|cancelled| (cancelled.change.refund, cancelled.reservation.billing.refund_due_at))
     } else {
-        let result =
-            context.client().call(&call, Cancel { reservation, expect, penalty, refunds_at_day_end }).await;
-        result.map(|cancelled| (before.refund_with(cancelled.penalty()), cancelled.billing.refund_due_at))
+        let cancelled =
+            opened.send(form, Cancel { reservation, expect, penalty, refunds_at_day_end }).await?;
+        cancelled.map(|cancelled| (before.refund_with(cancelled.penalty()), cancelled.billing.refund_due_at))
     };
-    let notice = |refund: i64| match (stay, refund, format::amount(locale, refund, before.currency)) {
+    let notice = |refund: i64| match (stay, refund, opened.price(refund)) {
         (None, 0, _) => text!(locale, "desk-booking-cancelled"),
         (None, _, back) => text!(locale, "desk-booking-cancelled-with-refund", back = back),
         (Some(_), 0, _) => text!(locale, "desk-room-cancelled"),
@@ -150,5 +143,5 @@ async fn send(
         let later = at.map(|at| text!(locale, "desk-refund-sent-at", at = at));
         locale.language.join_sentences(&[notice(refund)].into_iter().chain(later).collect::<Vec<_>>())
     };
-    Ok(outcome(context, form, refund)?.map(with_date))
+    Ok(refund.map(with_date))
 }

@@ -8,9 +8,8 @@ use poem::{Response, handler};
 use serde::Serialize;
 
 use super::Opened;
-use crate::desk::frame::Section;
 use crate::kit::format::money;
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
+use crate::kit::{Form, FormView, PageError, template, text};
 use crate::parts::card::{self, Attempt, CardFields, Due};
 
 #[derive(Clone, Input)]
@@ -50,21 +49,20 @@ pub(super) fn payable(reservation: &Reservation) -> Option<Money> {
 }
 
 #[handler]
-pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
-    let Opened { desk, reservation } = &opened;
+pub(in crate::desk) async fn show(opened: Opened) -> Result<Response, PageError> {
+    let Opened { context, reservation, .. } = &opened;
     let href = opened.href();
     let Some(due) = payable(reservation).filter(|_| context.site.has_bank()) else {
-        return Ok(context.redirect(&href));
+        return Ok(opened.redirect(&href));
     };
     if context.is_posted() {
-        let entry = Form::<CardEntry>::of_button(&context, &fields)?;
-        return Ok(match charge(&context, &opened, due, &entry).await? {
-            Ok(done) => context.redirect_with(&href, "", done),
-            Err(why) => context.redirect_with(&format!("{href}/card"), "failed", why),
+        let entry = opened.button()?;
+        return Ok(match charge(&opened, due, &entry).await? {
+            Ok(done) => opened.redirect_with(&href, "", done),
+            Err(why) => opened.redirect_with(&format!("{href}/card"), "failed", why),
         });
     }
-    let bank = card::form(&context, reservation.hotel).await;
+    let bank = card::form(context, reservation.hotel).await;
     let page = CardPage {
         href,
         guest: &reservation.booker.guest.name,
@@ -73,20 +71,20 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         saves_card: reservation.status() == Status::Held
             && reservation.needs_card()
             && due != reservation.total(),
-        form: Form::<CardEntry>::new(&context).view(),
+        form: Form::<CardEntry>::new(context).view(),
         bank,
     };
     let title = text!(context.locale, "desk-card-payment");
-    desk.show(&mut context, Section::Other, &title, &page)
+    opened.show(&title, &page)
 }
 
 /// The inner error says why the card was not charged.
 async fn charge(
-    context: &PageContext,
     opened: &Opened,
     amount: Money,
     entry: &CardEntry,
 ) -> Result<Result<String, String>, PageError> {
+    let context = &opened.context;
     let locale = context.locale;
     let call = &opened.desk.call;
     let reservation = opened.reservation.id;

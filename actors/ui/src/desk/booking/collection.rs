@@ -6,18 +6,17 @@ use contracts::channels::ChannelPayment;
 use contracts::payments::BankMode;
 use contracts::reservations::{
     Collection, Confirm, Deadline, ExtendDeadline, FolioItem, Payer, PaymentLinkCreate, PaymentRequest,
-    RequestPayment, RequestReason, Reservation, RetryCharge, SavedCardCharge, Source, Status, WaiveFees,
+    RequestPayment, RequestReason, RetryCharge, SavedCardCharge, Source, Status, WaiveFees,
 };
 use domain::{Date, Money};
 use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::Opened;
-use crate::desk::frame::Desk;
+use super::{Opened, Posted};
 use crate::desk::words;
 use crate::kit::format::{self, amount};
-use crate::kit::{Fields, Form, PageContext, PageError, text};
+use crate::kit::{Form, PageError, text};
 use crate::parts::terms;
 
 /// The variable `terms` of `desk/booking/terms.html`.
@@ -79,16 +78,8 @@ struct NextCharge {
     at: String,
 }
 
-#[allow(
-    clippy::unused_async,
-    clippy::unnecessary_wraps,
-    reason = "the parts of the booking's page have one signature"
-)]
-pub(super) async fn view(
-    context: &PageContext,
-    desk: &Desk,
-    reservation: &Reservation,
-) -> Result<TermsView, PageError> {
+pub(super) fn view(opened: &Opened) -> TermsView {
+    let Opened { context, desk, reservation, .. } = opened;
     let locale = context.locale;
     let now = context.hotel_now;
     let status = reservation.status();
@@ -117,7 +108,7 @@ pub(super) async fn view(
         Some(Collection::Charging { amount, .. }) => Some(price(amount)),
         Some(Collection::Requested(_)) | None => None,
     };
-    let is_idle = reservation.was_confirmed() && reservation.booker.erased_at.is_none() && charging.is_none();
+    let is_idle = opened.can_bill() && charging.is_none();
     let has_card = is_idle && reservation.dues.card.is_some();
     let chargeable = reservation.chargeable(&desk.hotel);
     let overdue = reservation.overdue_at(now).min(chargeable);
@@ -145,7 +136,7 @@ pub(super) async fn view(
     };
     let has_terms = matches!(status, Status::Held | Status::Confirmed) && !reservation.terms.is_day_use;
     let next = reservation.scheduled_charges(now).into_iter().next();
-    Ok(TermsView {
+    TermsView {
         payment: names.into_iter().collect(),
         cancellation: has_terms.then(|| terms::of_booking(reservation, locale, now)),
         option: reservation.open_option().map(last_day),
@@ -162,7 +153,7 @@ pub(super) async fn view(
         fees: (fees > 0).then(|| price(fees)),
 
         version: reservation.version,
-    })
+    }
 }
 
 const fn request_title(reason: RequestReason) -> &'static str {
@@ -177,74 +168,41 @@ const fn request_title(reason: RequestReason) -> &'static str {
 }
 
 #[handler]
-pub(in crate::desk) async fn send_link(
-    mut context: PageContext,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = Opened::for_form(&mut context, &fields).await?;
-    let Some(link) = Form::<PaymentLinkCreate>::new(&context).submitted(&context, &fields)? else {
-        return Ok(context.redirect_with(
-            &opened.href(),
-            "failed",
-            text!(context.locale, "desk-link-amount-invalid"),
-        ));
+pub(in crate::desk) async fn send_link(Posted(opened): Posted) -> Result<Response, PageError> {
+    let Opened { context, reservation, .. } = &opened;
+    let locale = context.locale;
+    let Some(link) = opened.submitted(&mut Form::<PaymentLinkCreate>::new(context))? else {
+        return Ok(opened.back("failed", text!(locale, "desk-link-amount-invalid")));
     };
-    let amount = link.amount.map(|amount| Money::new(amount, opened.reservation.currency));
-    let request = RequestPayment { reservation: opened.reservation.id, amount, expect: None };
-    let sent = context.client().call(&opened.desk.call, request).await;
-    let card = opened.reservation.due_from_virtual_card();
-    if sent.is_err() && amount.is_none() && card > 0 && card == opened.reservation.totals().due_for_stay {
-        return Ok(context.redirect_with(
-            &opened.href(),
-            "failed",
-            text!(context.locale, "desk-virtual-card"),
-        ));
+    let amount = link.amount.map(|amount| Money::new(amount, reservation.currency));
+    let sent = opened.call(RequestPayment { reservation: reservation.id, amount, expect: None }).await;
+    let card = reservation.due_from_virtual_card();
+    if sent.is_err() && amount.is_none() && card > 0 && card == reservation.totals().due_for_stay {
+        return Ok(opened.back("failed", text!(locale, "desk-virtual-card")));
     }
     if sent.as_ref().is_ok_and(|sent| sent.correspondence.has_unsent_mail) {
-        return Ok(context.redirect_with(
-            &opened.href(),
-            "heed",
-            text!(context.locale, "desk-mail-held-back"),
-        ));
+        return Ok(opened.back("heed", text!(locale, "desk-mail-held-back")));
     }
-    let result = sent.map(|sent| {
-        text!(
-            context.locale,
-            "desk-payment-link-sent-to",
-            email = sent.booker.guest.email.as_deref().unwrap_or_default()
-        )
-    });
-    opened.show_mailed(context, result)
+    opened
+        .report_mail(sent.map(|sent| text!(locale, "desk-payment-link-sent-to", email = words::email(&sent))))
 }
 
 #[handler]
-pub(in crate::desk) async fn charge_again(
-    mut context: PageContext,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
-    let mut form = Form::<SavedCardCharge>::new(&context);
-    let Some(SavedCardCharge { amount }) = form.submitted(&context, &fields)? else {
-        return Ok(context.redirect_with(
-            &opened.href(),
-            "failed",
-            text!(context.locale, "desk-charge-amount-invalid"),
-        ));
+pub(in crate::desk) async fn charge_again(opened: Opened) -> Result<Response, PageError> {
+    let mut form = Form::<SavedCardCharge>::new(&opened.context);
+    let Some(SavedCardCharge { amount }) = opened.submitted(&mut form)? else {
+        return Ok(opened.back("failed", text!(opened.locale(), "desk-charge-amount-invalid")));
     };
     let amount = amount.map(|amount| Money::new(amount, opened.reservation.currency));
     let request = RetryCharge { reservation: opened.reservation.id, amount, expect: None };
-    let started = context.client().call(&form.keyed(&context, &opened.desk.call), request).await;
-    let result = started.map(|_| text!(context.locale, "desk-charge-pending"));
-    opened.show_result(context, result, "")
+    let started = opened.call_once(&form, request).await;
+    opened.report(started.map(|_| text!(opened.locale(), "desk-charge-pending")))
 }
 
 #[handler]
-pub(in crate::desk) async fn waive(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let opened = Opened::for_form(&mut context, &fields).await?;
-    let request = WaiveFees { reservation: opened.reservation.id, expect: None };
-    let waived = context.client().call(&opened.desk.call, request).await;
-    let result = waived.map(|_| text!(context.locale, "desk-fee-waived"));
-    opened.show_result(context, result, "")
+pub(in crate::desk) async fn waive(Posted(opened): Posted) -> Result<Response, PageError> {
+    let waived = opened.call(WaiveFees { reservation: opened.reservation.id, expect: None }).await;
+    opened.report(waived.map(|_| text!(opened.locale(), "desk-fee-waived")))
 }
 
 #[derive(Clone, Input)]
@@ -260,27 +218,21 @@ struct DeadlineChange {
 
 /// Extends or confirms an option, or extends the time to pay a deposit. An option is released like any other hold.
 #[handler]
-pub(in crate::desk) async fn change_deadline(
-    mut context: PageContext,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = Opened::for_form(&mut context, &fields).await?;
-    let mut form = Form::<DeadlineChange>::new(&context);
-    let Some(DeadlineChange { until, confirm, deposit }) = form.submitted(&context, &fields)? else {
-        return Ok(context.redirect_with(
-            &opened.href(),
-            "failed",
-            text!(context.locale, "invalid-deadline"),
-        ));
+pub(in crate::desk) async fn change_deadline(Posted(opened): Posted) -> Result<Response, PageError> {
+    let locale = opened.locale();
+    let mut form = Form::<DeadlineChange>::new(&opened.context);
+    let Some(DeadlineChange { until, confirm, deposit }) = opened.submitted(&mut form)? else {
+        return Ok(opened.back("failed", text!(locale, "invalid-deadline")));
     };
     let reservation = opened.reservation.id;
     let expect = form.opened_with::<u32>();
-    let locale = context.locale;
     let result = if confirm {
         let command =
             Confirm { reservation, code: None, has_verified_account: false, by_transfer: false, expect };
-        let confirmed = context.client().call(&opened.desk.call, command).await;
-        confirmed.map(|booked| text!(locale, "desk-booking-made", name = &booked.booker.guest.name))
+        opened
+            .call(command)
+            .await
+            .map(|booked| text!(locale, "desk-booking-made", name = &booked.booker.guest.name))
     } else {
         let date = format::day(locale, until);
         let (deadline, done) = if deposit {
@@ -288,8 +240,7 @@ pub(in crate::desk) async fn change_deadline(
         } else {
             (Deadline::OfOption, text!(locale, "desk-option-until", date = date))
         };
-        let command = ExtendDeadline { reservation, deadline, until, expect };
-        context.client().call(&opened.desk.call, command).await.map(|_| done)
+        opened.call(ExtendDeadline { reservation, deadline, until, expect }).await.map(|_| done)
     };
-    opened.show_result(context, result, "")
+    opened.report(result)
 }

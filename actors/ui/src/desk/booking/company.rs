@@ -1,16 +1,16 @@
 //! The company of a booking, and the form that sets it.
 
-use contracts::reservations::{CompanyPays, GetCompany, Reservation, SetCompany};
+use contracts::reservations::{Company, CompanyPays, SetCompany};
 use domain::CompanyId;
 use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::{Link, Opened, outcome};
+use super::bill::Bill;
+use super::{Link, Opened};
 use crate::desk::companies::{self, account::commission_rate};
-use crate::desk::frame::{Desk, Section};
 use crate::kit::form::Choice;
-use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, template, text};
+use crate::kit::{Form, FormView, Locale, PageError, template, text};
 
 #[derive(Serialize)]
 pub(super) struct CompanyView {
@@ -29,33 +29,28 @@ struct Linked {
     invoice: Option<String>,
 }
 
-pub(super) async fn view(
-    context: &PageContext,
-    desk: &Desk,
-    reservation: &Reservation,
-) -> Result<CompanyView, PageError> {
+pub(super) fn view(bill: &Bill<'_>) -> CompanyView {
+    let Opened { context, desk, reservation, .. } = bill.opened;
     let locale = context.locale;
-    let mut linked = None;
-    if let Some(company) = reservation.billing.company {
-        let found = context.find(&desk.call, GetCompany { hotel: reservation.hotel, company }).await?;
-        let href = companies::href(desk, company);
+    let linked = bill.companies.iter().find(|company| Some(company.id) == reservation.billing.company);
+    let linked = linked.map(|Company { id: company, details, .. }| {
+        let href = companies::href(desk, *company);
         let charges = pays(locale, reservation.folio.routing.company_pays());
         let mut terms = vec![text!(locale, "desk-company-pays", charges = charges)];
         terms.extend(
             (reservation.billing.commission.millionths() > 0)
                 .then(|| commission_rate(locale, reservation.billing.commission)),
         );
-        let open = reservation.lines_on_account().into_iter().filter(|(payer, ..)| *payer == company);
+        let open = reservation.lines_on_account().into_iter().filter(|(payer, ..)| payer == company);
         let until = open.map(|(.., line)| line.date).max();
         let invoice =
             until.map(|until| format!("{href}/invoice?until={until}&reservation_id={}", reservation.id));
-        linked = Some(Linked { href, name: found.details.name, terms, invoice });
-    }
+        Linked { href, name: details.name.clone(), terms, invoice }
+    });
     let invoices = reservation
         .valid_company_invoices()
         .map(|one| (one.invoice.number.clone(), one.invoice.id.to_string()));
-    let can_change = reservation.was_confirmed() && reservation.booker.erased_at.is_none();
-    Ok(CompanyView { linked, invoices: invoices.collect(), can_change })
+    CompanyView { linked, invoices: invoices.collect(), can_change: bill.can_bill() }
 }
 
 fn pays(locale: Locale, pays: CompanyPays) -> String {
@@ -79,44 +74,41 @@ struct ChoosePage {
 template!(ChoosePage, "desk/booking/choose-company.html");
 
 #[handler]
-pub(in crate::desk) async fn choose(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
-    let Opened { desk, reservation } = &opened;
-    let link = opened.link(&context, &fields)?;
+pub(in crate::desk) async fn choose(opened: Opened) -> Result<Response, PageError> {
+    let Opened { context, fields, desk, reservation, .. } = &opened;
+    let link = opened.link()?;
     let locale = context.locale;
     let own = reservation.billing.company.map(|_| reservation.folio.routing.company_pays());
     let shown = match fields.one::<CompanyId, CompanyId>("new") {
         Some(new) => Chosen { company_id: Some(new), pays: None },
         None => Chosen { company_id: reservation.billing.company, pays: own },
     };
-    let mut form = Form::<Chosen>::showing(&context, shown);
+    let mut form = Form::<Chosen>::showing(context, shown);
     form.set_version(reservation.version);
-    form.offer("/company_id", companies::choices(&context, desk, reservation.billing.company).await?);
+    form.offer("/company_id", companies::choices(context, desk, reservation.billing.company).await?);
     let usual = Choice::new("", text!(locale, "desk-company-pays-as-usual"));
     form.offer(
         "/pays",
         [usual].into_iter().chain(CompanyPays::ALL.map(|one| Choice::new(one.as_str(), pays(locale, one)))),
     );
-    if let Some(chosen) = form.submitted(&context, &fields)? {
+    if let Some(chosen) = opened.submitted(&mut form)? {
         let command = SetCompany {
             reservation: reservation.id,
             company: chosen.company_id,
             pays: chosen.pays,
             expect: form.opened_with(),
         };
-        let result = context.client().call(&form.keyed(&context, &desk.call), command).await;
-        if outcome(&context, &mut form, result)?.is_some() {
+        if opened.send(&mut form, command).await?.is_some() {
             let is_invoiced = reservation.valid_invoices().next().is_some()
                 || reservation.valid_company_invoices().next().is_some();
-            let (tone, message) = if is_invoiced {
-                ("heed", text!(locale, "desk-company-set-with-invoice"))
+            return Ok(if is_invoiced {
+                opened.back("heed", text!(locale, "desk-company-set-with-invoice"))
             } else {
-                ("", text!(locale, "desk-company-set"))
-            };
-            return Ok(context.redirect_with(&link.booking, tone, message));
+                opened.back("", text!(locale, "desk-company-set"))
+            });
         }
     }
-    let title = opened.title(&context, "desk-company", None).await?;
+    let title = opened.title("desk-company", None).await?;
     let new_company = desk.href(&format!("/companies/new?booking={}", reservation.id));
-    desk.show(&mut context, Section::Other, &title, &ChoosePage { link, new_company, form: form.view() })
+    opened.show(&title, &ChoosePage { link, new_company, form: form.view() })
 }

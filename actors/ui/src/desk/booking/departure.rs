@@ -6,9 +6,8 @@ use poem::{Response, handler};
 use serde::Serialize;
 
 use super::{Link, Opened};
-use crate::desk::frame::Section;
 use crate::desk::words;
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
+use crate::kit::{Form, FormView, PageError, format, template, text};
 
 #[derive(Serialize)]
 struct DeparturePage {
@@ -23,7 +22,7 @@ struct DeparturePage {
 template!(DeparturePage, "desk/booking/departure.html");
 
 /// Whether a check-out now would give up nights: of one stay, or of any.
-pub(in crate::desk) fn is_early(context: &PageContext, reservation: &Reservation, stay: Option<u16>) -> bool {
+pub(in crate::desk) fn is_early(Opened { context, reservation, .. }: &Opened, stay: Option<u16>) -> bool {
     let date = format::today_in(context.hotel_now, &reservation.time_zone);
     !reservation.terms.is_day_use && leaving(reservation, stay).iter().any(|stay| date < stay.check_out())
 }
@@ -35,16 +34,14 @@ fn leaving(reservation: &Reservation, named: Option<u16>) -> Vec<&Stay> {
 }
 
 #[handler]
-pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
-    let Opened { desk, reservation } = &opened;
-    let link = opened.link(&context, &fields)?;
-    if !is_early(&context, reservation, link.stay) {
-        return Ok(context.redirect(&link.booking));
+pub(in crate::desk) async fn show(opened: Opened) -> Result<Response, PageError> {
+    let Opened { context, desk, reservation, .. } = &opened;
+    let link = opened.link()?;
+    if !is_early(&opened, link.stay) {
+        return Ok(opened.redirect(&opened.href()));
     }
     let locale = context.locale;
     let stays = leaving(reservation, link.stay);
-    let price = |minor: i64| format::amount(locale, minor, reservation.currency);
     let is_fee = |item: &FolioItem| matches!(item, FolioItem::Fee { .. });
     let date = format::today_in(context.hotel_now, &reservation.time_zone);
     let numbers: Vec<_> = stays.iter().map(|stay| stay.number).collect();
@@ -67,10 +64,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
             Ok(after) => after,
             // Such as a fee above the amount that may be kept.
             Err(_) if fee.is_some() => continue,
-            Err(refusal) => {
-                let why = words::refusal(&context, &refusal);
-                return Ok(context.redirect_with(&link.booking, "failed", why));
-            }
+            Err(refusal) => return Ok(opened.back("failed", words::refusal(context, &refusal))),
         };
         let fee = after.folio.sum(is_fee) - reservation.folio.sum(is_fee);
         let billed = fee - (after.folio.sum_of_guests(is_fee) - reservation.folio.sum_of_guests(is_fee));
@@ -78,14 +72,14 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         let terms = match fee {
             0 => text!(locale, "desk-no-fee"),
             _ if fee == whole => text!(locale, "desk-charge-remaining-nights"),
-            _ => text!(locale, "desk-rate-fee", amount = price(fee)),
+            _ => text!(locale, "desk-rate-fee", amount = opened.price(fee)),
         };
         let result = match (totals.refundable, totals.due) {
             (0, 0) => text!(locale, "desk-balance-settled"),
-            (0, due) => text!(locale, "desk-amount-to-pay", amount = price(due)),
-            (refund, _) => text!(locale, "desk-refund-at-day-end", amount = price(refund)),
+            (0, due) => text!(locale, "desk-amount-to-pay", amount = opened.price(due)),
+            (refund, _) => text!(locale, "desk-refund-at-day-end", amount = opened.price(refund)),
         };
-        let billed = text!(locale, "desk-company-billed", amount = price(billed));
+        let billed = text!(locale, "desk-company-billed", amount = opened.price(billed));
         let result = if companies.is_empty() {
             result
         } else if guests.is_empty() && totals.refundable == 0 {
@@ -95,15 +89,15 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         };
         choices.push((fee, format!("{terms}: {result}")));
     }
-    let doors = desk.rooms_of(&context, reservation).await?.rooms;
-    let title = opened.title(&context, "desk-early-departure", link.stay).await?;
+    let doors = desk.rooms_of(context, reservation).await?.rooms;
+    let title = opened.title("desk-early-departure", link.stay).await?;
     let day = format::day(locale, date);
     let page = DeparturePage {
         link,
-        form: Form::<Link>::new(&context).view(),
+        form: Form::<Link>::new(context).view(),
         rooms: stays.iter().map(|stay| words::room_name(locale, reservation, stay, &doors)).collect(),
-        nights_left: text!(locale, "desk-remaining-nights-cost", date = day, amount = price(whole)),
+        nights_left: text!(locale, "desk-remaining-nights-cost", date = day, amount = opened.price(whole)),
         choices,
     };
-    desk.show(&mut context, Section::Other, &title, &page)
+    opened.show(&title, &page)
 }

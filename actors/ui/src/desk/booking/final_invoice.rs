@@ -7,9 +7,9 @@ use contracts::reservations::{Buyer, DeskAction, InvoiceGap, IssueInvoice, Payer
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::{Opened, bill, invoice};
+use super::{Opened, Posted, invoice};
 use crate::desk::{actions, words};
-use crate::kit::{Fields, PageContext, PageError, format, text};
+use crate::kit::{PageError, format, text};
 
 /// The warnings for staff before a check-out issues invoices.
 #[derive(Serialize)]
@@ -21,22 +21,22 @@ pub(super) struct InvoiceNotes {
     of_company: Option<String>,
 }
 
-pub(super) async fn notes(context: &PageContext, opened: &Opened) -> Result<InvoiceNotes, PageError> {
-    let Opened { desk, reservation } = opened;
+pub(super) async fn notes(opened: &Opened) -> Result<InvoiceNotes, PageError> {
+    let Opened { context, desk, reservation, .. } = opened;
     let locale = context.locale;
     let price = |minor: i64| format::amount(locale, minor, reservation.currency);
-    let leaving = actions::due(context, opened, DeskAction::CheckOut, None);
+    let leaving = actions::due(opened, DeskAction::CheckOut, None);
     let sums = if leaving.is_empty() { BTreeMap::new() } else { payers(opened, &leaving) };
     let mut addresses = Vec::new();
     for (&payer, &sum) in &sums {
         if let Some(InvoiceGap::Address { limit }) =
             InvoiceGap::without_buyer(&desk.hotel, sum, reservation.currency)
-            && invoice::usual_buyer(context, opened, payer).await?.address.street.is_empty()
+            && invoice::usual_buyer(opened, payer).await?.address.street.is_empty()
         {
             let name = reservation.name_of_payer(payer);
             let warning =
                 text!(locale, "desk-invoice-needs-address", limit = price(limit.amount), name = name);
-            addresses.push((warning, format!("{}/invoice{}", opened.href(), bill::query(payer))));
+            addresses.push((warning, invoice::href(opened, payer)));
         }
     }
     let open =
@@ -51,11 +51,9 @@ pub(super) async fn notes(context: &PageContext, opened: &Opened) -> Result<Invo
 }
 
 /// The guests who have charges without an invoice, and no room once these stays have left, with the sums of these charges.
-pub(super) fn payers(Opened { desk, reservation }: &Opened, leaving: &[&Stay]) -> BTreeMap<Payer, i64> {
-    if desk.hotel.invoicing.disabled
-        || reservation.booker.erased_at.is_some()
-        || reservation.has_outdated_invoice()
-    {
+pub(super) fn payers(opened: &Opened, leaving: &[&Stay]) -> BTreeMap<Payer, i64> {
+    let Opened { desk, reservation, .. } = opened;
+    if desk.hotel.invoicing.disabled || opened.is_erased() || reservation.has_outdated_invoice() {
         return BTreeMap::new();
     }
     let mut sums = reservation.uninvoiced_totals();
@@ -71,54 +69,43 @@ pub(super) fn payers(Opened { desk, reservation }: &Opened, leaving: &[&Stay]) -
 
 /// Issues the invoices of the guests who have left, and leads to `done`, an address of the booking with a query. After a refusal, it
 /// leads to the form for that invoice.
-pub(in crate::desk) async fn issue(
-    context: &mut PageContext,
-    opened: &Opened,
-    done: &str,
-) -> Result<Response, PageError> {
+pub(in crate::desk) async fn issue(opened: &Opened, done: &str) -> Result<Response, PageError> {
     let payers: Vec<_> = payers(opened, &[]).into_keys().collect();
-    let Some(first) = payers.first() else { return Ok(context.redirect(done)) };
+    let Some(first) = payers.first() else { return Ok(opened.redirect(done)) };
     let done = format!("{done}&payer={first}");
-    let failure = text!(context.locale, "desk-checked-out-without-invoice");
-    issue_to(context, opened, &payers, &done, Some(failure), false).await
+    let failure = text!(opened.locale(), "desk-checked-out-without-invoice");
+    issue_to(opened, &payers, &done, Some(failure), false).await
 }
 
 /// The action of the task for a missing invoice. With `anyway`, staff has chosen to do without the address of one payer.
 #[handler]
-pub(in crate::desk) async fn issue_missing(
-    mut context: PageContext,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let opened = Opened::of(&mut context).await?;
-    if fields.has("anyway") {
-        let payer = bill::Tab::of(&context)?.payer;
-        return issue_to(&mut context, &opened, &[payer], &opened.tab_href(payer), None, true).await;
+pub(in crate::desk) async fn issue_missing(Posted(opened): Posted) -> Result<Response, PageError> {
+    if opened.fields.has("anyway") {
+        let payer = opened.tab()?.payer;
+        return issue_to(&opened, &[payer], &opened.tab_href(payer), None, true).await;
     }
     let missing = opened.reservation.missing_invoices().into_iter();
     let payers: Vec<_> = missing.filter(|one| one.date < opened.desk.today).map(|one| one.payer).collect();
-    let Some(&first) = payers.first() else { return Ok(context.redirect(&opened.href())) };
-    issue_to(&mut context, &opened, &payers, &opened.tab_href(first), None, false).await
+    let Some(&first) = payers.first() else { return Ok(opened.redirect(&opened.href())) };
+    issue_to(&opened, &payers, &opened.tab_href(first), None, false).await
 }
 
 /// `failure` is shown before the reason for a refusal.
 async fn issue_to(
-    context: &mut PageContext,
     opened: &Opened,
     payers: &[Payer],
     done: &str,
     failure: Option<String>,
     waives_address: bool,
 ) -> Result<Response, PageError> {
-    let Opened { desk, reservation } = opened;
-    let is_erased = reservation.booker.erased_at.is_some();
+    let Opened { context, desk, reservation, .. } = opened;
+    let is_erased = opened.is_erased();
     let mut notices = Vec::new();
     let letterhead = guest_texts::brand(context.client(), &desk.call, desk.hotel.id).await.to_string();
     let totals = reservation.uninvoiced_totals();
     let mut refused = None;
     for &payer in payers {
-        let buyer =
-            if is_erased { Buyer::default() } else { invoice::usual_buyer(context, opened, payer).await? };
+        let buyer = if is_erased { Buyer::default() } else { invoice::usual_buyer(opened, payer).await? };
         let total = totals.get(&payer).copied().unwrap_or(0);
         let lacks_address = buyer.address.street.is_empty();
         let of_buyer =
@@ -131,7 +118,7 @@ async fn issue_to(
         }
         let request = IssueInvoice {
             reservation: reservation.id,
-            buyer: if buyer.address.street.is_empty() { Buyer::default() } else { buyer },
+            buyer: if lacks_address { Buyer::default() } else { buyer },
             payer: Some(payer),
             lines: None,
             paid: None,
@@ -143,19 +130,14 @@ async fn issue_to(
             as_bill,
         };
         match context.attempt(&desk.call, request).await? {
-            Ok(status) => {
-                notices.push(words::issued(context.locale, &status.invoice.content));
-            }
-            Err(refusal) => {
-                refused.get_or_insert((payer, words::refusal(context, &refusal)));
-            }
+            Ok(status) => notices.push(words::issued(context.locale, &status.invoice.content)),
+            Err(refusal) => _ = refused.get_or_insert((payer, words::refusal(context, &refusal))),
         }
     }
     let Some((payer, reason)) = refused else {
-        return Ok(context.redirect_with(done, "", notices.join(" ")));
+        return Ok(opened.redirect_with(done, "", notices.join(" ")));
     };
     notices.extend(failure);
     notices.push(reason);
-    let form = format!("{}/invoice{}", opened.href(), bill::query(payer));
-    Ok(context.redirect_with(&form, "heed", notices.join(" ")))
+    Ok(opened.redirect_with(&invoice::href(opened, payer), "heed", notices.join(" ")))
 }

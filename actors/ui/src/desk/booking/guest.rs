@@ -3,9 +3,9 @@
 use contracts::reservations::{GetGuest, ListGuestReservations, Reservation, Status};
 use serde::Serialize;
 
-use crate::desk::frame::Desk;
+use super::Opened;
 use crate::desk::guests::{self, rows};
-use crate::kit::{PageContext, PageError};
+use crate::kit::PageError;
 
 /// The latest reservations of the guest among which earlier stays are counted.
 const READ_MAX: u32 = 20;
@@ -32,11 +32,8 @@ struct RecordView {
     notes: Vec<String>,
 }
 
-pub(super) async fn view(
-    context: &PageContext,
-    desk: &Desk,
-    reservation: &Reservation,
-) -> Result<GuestView, PageError> {
+pub(super) async fn view(opened: &Opened) -> Result<GuestView, PageError> {
+    let Opened { context, desk, reservation, .. } = opened;
     let mut in_rooms: Vec<(String, String)> = Vec::new();
     for stay in reservation.stays.iter().filter(|stay| stay.guest_id != reservation.booker.guest_id) {
         let own = stay.guest_id.map(|id| guests::href(desk, id)).zip(stay.guest_name.clone());
@@ -48,16 +45,12 @@ pub(super) async fn view(
         name: guest_texts::guest_name(context.locale, &reservation.booker.guest.name),
         phone: reservation.booker.guest.phone.clone(),
         email: reservation.booker.guest.email.clone(),
-        record: record(context, desk, reservation).await?,
+        record: record(opened).await?,
         in_rooms,
     })
 }
 
-async fn record(
-    context: &PageContext,
-    desk: &Desk,
-    reservation: &Reservation,
-) -> Result<Option<RecordView>, PageError> {
+async fn record(Opened { context, desk, reservation, .. }: &Opened) -> Result<Option<RecordView>, PageError> {
     let (hotel, Some(guest)) = (reservation.hotel, reservation.booker.guest_id) else { return Ok(None) };
     let masked = desk.call.masked();
     let (record, stays) = futures::join!(

@@ -2,38 +2,30 @@
 
 use std::collections::BTreeMap;
 
-use contracts::payments::{ListReservationPayments, Payment};
-use contracts::reservations::{
-    CancelledBy, Note, PriceAgreement, Reservation, RoomStatus, TimelineEntry, TimelineEvent,
-};
+use contracts::reservations::{CancelledBy, Note, PriceAgreement, Reservation, TimelineEntry, TimelineEvent};
 use contracts::users::GetStaffNames;
 use domain::UserId;
 use protocol::Timestamp;
 use serde::Serialize;
 
 use super::Opened;
-use crate::desk::frame::Desk;
+use super::bill::Bill;
 use crate::desk::words;
-use crate::kit::{PageContext, format, text};
+use crate::kit::{format, text};
 
 /// The names of the people and clients in a history, by subject.
 pub(super) type Names = BTreeMap<String, String>;
 
-pub(super) async fn names(
-    context: &PageContext,
-    desk: &Desk,
-    reservation: &Reservation,
-    notes: &[Note],
-) -> Names {
+pub(super) async fn names(opened: &Opened) -> Names {
+    let Opened { context, desk, reservation, .. } = opened;
     let authors = reservation.timeline.iter().filter_map(|entry| entry.by.as_ref());
     let authors = authors.chain(reservation.folio.lines.iter().filter_map(|line| line.by.as_ref()));
     let authors = authors.chain(reservation.correspondence.messages.iter().map(|message| &message.by));
     let authors = authors.chain(reservation.terms.agreed_prices.iter().map(|price| &price.by));
-    let subjects: Vec<_> = authors.chain(notes.iter().map(|note| &note.by)).cloned().collect();
+    let subjects: Vec<_> =
+        authors.chain(reservation.correspondence.notes.iter().map(|note| &note.by)).cloned().collect();
     let users: Vec<UserId> = subjects.iter().filter_map(|subject| subject.parse().ok()).collect();
-    let request = GetStaffNames { hotel: desk.hotel.id, users };
-    let client = &context.site.dependencies.client;
-    let staff = client.call(&desk.call, request).await.unwrap_or_default();
+    let staff = opened.call(GetStaffNames { hotel: desk.hotel.id, users }).await.unwrap_or_default();
     let own = context.session.user.as_ref().map(|user| user.user.as_str()).unwrap_or_default();
     let name = |subject: &str| {
         let known = staff.iter().find(|(user, _)| user.to_string() == subject);
@@ -65,23 +57,8 @@ struct Entry {
     by: Option<String>,
 }
 
-/// The page is shown without the mails about payments while their service is unavailable.
-pub(super) async fn read(
-    context: &PageContext,
-    Opened { desk, reservation }: &Opened,
-) -> (Names, Vec<Payment>) {
-    let payments = context.client().call(&desk.call, ListReservationPayments { reservation: reservation.id });
-    let (names, payments) =
-        futures::join!(names(context, desk, reservation, &reservation.correspondence.notes), payments);
-    (names, payments.unwrap_or_default())
-}
-
-pub(super) fn view(
-    context: &PageContext,
-    Opened { reservation, .. }: &Opened,
-    doors: &[RoomStatus],
-    names: &Names,
-) -> History {
+pub(super) fn view(Bill { opened, doors, names, .. }: &Bill<'_>) -> History {
+    let Opened { context, reservation, .. } = *opened;
     let locale = context.locale;
     let entry = |text: String, at: Timestamp, by: Option<&String>| Entry {
         text,
@@ -94,13 +71,12 @@ pub(super) fn view(
     };
     let event = |event: &TimelineEntry| {
         let stay = reservation.all_stays().find(|(stay, _)| Some(stay.number) == event.stay);
-        let room = stay.map(|(stay, _)| words::room_name(locale, reservation, stay, doors) + ": ");
+        let room = stay.map(|(stay, _)| words::room_name(locale, reservation, stay, &doors.rooms) + ": ");
         let text = room.unwrap_or_default() + &text!(locale, message(event.event, reservation));
         entry(text, event.at, event.by.as_ref())
     };
     let price = |price: &PriceAgreement| {
-        let [total, list] = [price.total, price.list_total]
-            .map(|amount| format::amount(locale, amount, reservation.currency));
+        let [total, list] = [price.total, price.list_total].map(|amount| opened.price(amount));
         entry(text!(locale, "desk-price-agreed", total = total, list = list), price.at, Some(&price.by))
     };
     History {

@@ -12,13 +12,11 @@ use language::Language;
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::Opened;
-use super::bill::{self, Bill, Row, Tab, Ticked};
-use crate::desk::frame::{Desk, Section};
-use crate::desk::outcome::redirect;
+use super::bill::{self, Bill, Row, Ticked};
+use super::{Opened, Posted};
 use crate::desk::{companies, invoices, words};
 use crate::kit::form::{Choice, FormState};
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
+use crate::kit::{Form, FormView, PageError, template, text};
 use crate::parts::registration::countries;
 
 #[derive(Clone, Input)]
@@ -73,12 +71,14 @@ struct InvoicePage {
 }
 template!(InvoicePage, "desk/booking/invoice.html");
 
+/// The address of the form.
+pub(super) fn href(opened: &Opened, payer: Payer) -> String {
+    format!("{}/invoice{}", opened.href(), bill::query(payer))
+}
+
 /// With masked addresses.
-pub(super) async fn issued(
-    context: &PageContext,
-    desk: &Desk,
-    reservation: &Reservation,
-) -> Result<Vec<InvoiceStatus>, PageError> {
+pub(super) async fn issued(opened: &Opened) -> Result<Vec<InvoiceStatus>, PageError> {
+    let Opened { context, desk, reservation, .. } = opened;
     if reservation.billing.invoices.is_empty() {
         return Ok(Vec::new());
     }
@@ -87,34 +87,32 @@ pub(super) async fn issued(
 
 pub(super) fn list(bill: &Bill<'_>, issued: &[InvoiceStatus]) -> Invoices {
     let payer = bill.tab.payer;
-    let reservation = bill.reservation;
+    let reservation = &bill.reservation;
     let is_disabled = bill.desk.hotel.invoicing.disabled;
     let has_charges = !reservation.lines_for_new_invoice(payer).is_empty();
     let own = issued.iter().filter(|status| status.payer == payer);
     let is_withheld = has_charges && !is_disabled && reservation.withheld_invoice(payer).is_some();
     let gap = if is_withheld { reservation.invoice_gap(&bill.desk.hotel) } else { None };
     Invoices {
-        issued: own.map(|status| invoices::row(bill.context, bill.desk, status)).collect(),
-        can_issue: has_charges && !is_disabled && reservation.booker.erased_at.is_none(),
+        issued: own.map(|status| invoices::row(&bill.context, &bill.desk, status)).collect(),
+        can_issue: has_charges && !is_disabled && !bill.is_erased(),
         is_outdated: reservation
             .outdated_invoices()
             .into_iter()
             .any(|one| reservation.payer_of_invoice(one) == payer),
         replaces: reservation.simplified_invoices(payer).next().is_some(),
-        gap: gap.map(|gap| words::invoice_gap(bill.context.locale, gap)),
+        gap: gap.map(|gap| words::invoice_gap(bill.locale(), gap)),
     }
 }
 
 #[handler]
-pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
-    let desk = &opened.desk;
-    let reservation = &opened.reservation;
+pub(in crate::desk) async fn show(opened: Opened) -> Result<Response, PageError> {
+    let Opened { context, desk, reservation, .. } = &opened;
     let locale = context.locale;
-    let bill = Bill::read(&context, desk, reservation).await?;
+    let bill = Bill::read(&opened).await?;
     let payer = bill.tab.payer;
     // An invoice that was just cancelled is usually issued again with a correction.
-    let last = issued(&context, desk, reservation).await?.into_iter().rfind(|status| status.payer == payer);
+    let last = issued(&opened).await?.into_iter().rfind(|status| status.payer == payer);
     let cancelled = last.filter(|last| last.invoice.content.cancels.is_some());
     let lines_to_invoice = reservation.lines_for_new_invoice(payer);
     // If its charges have changed, the new ones belong on it too.
@@ -134,22 +132,19 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
     }
     let buyer = match earlier_buyer {
         Some(buyer) => buyer,
-        None => usual_buyer(&context, &opened, payer).await?,
+        None => usual_buyer(&opened, payer).await?,
     };
     let may_omit_address = buyer.address.street.is_empty()
         && reservation.missing_invoices().iter().any(|one| one.payer == payer && one.date < desk.today);
     let language =
         Language::of_tag(&reservation.booker.details.language).unwrap_or(locale.language).code().to_owned();
-    let lines = Vec::new();
-    let paid = None;
-    let days = None;
-    let usual = NewInvoice { lines, buyer, paid, days, language };
-    let mut form = Form::<NewInvoice>::showing(&context, usual);
-    if let Some(new) = form.submitted(&context, &fields)?
+    let usual = NewInvoice { lines: Vec::new(), buyer, paid: None, days: None, language };
+    let mut form = Form::<NewInvoice>::showing(context, usual);
+    if let Some(new) = opened.submitted(&mut form)?
         && let Some(status) = issue(&bill, new, &mut form).await?
     {
-        let done = crate::desk::words::issued(locale, &status.invoice.content);
-        return Ok(context.redirect_with(&opened.tab_href(payer), "", done));
+        let done = words::issued(locale, &status.invoice.content);
+        return Ok(opened.redirect_with(&opened.tab_href(payer), "", done));
     }
     if context.is_posted() {
         ticked = Some(bill::numbers(&form.value.lines));
@@ -180,7 +175,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         company_days: desk.hotel.invoicing.payment_days.filter(|days| *days > 0),
         form: form.view(),
     };
-    desk.show(&mut context, Section::Other, &text!(locale, "desk-new-invoice"), &page)
+    opened.show(&text!(locale, "desk-new-invoice"), &page)
 }
 
 /// The total of a new invoice with these lines, and the part that it states as paid by default.
@@ -198,8 +193,7 @@ fn sums(reservation: &Reservation, payer: Payer, numbers: &[u32]) -> (i64, i64) 
 
 /// The company that the booker has named, or else the payer, with the address from the guest register.
 pub(super) async fn usual_buyer(
-    context: &PageContext,
-    Opened { desk, reservation }: &Opened,
+    Opened { context, desk, reservation, .. }: &Opened,
     payer: Payer,
 ) -> Result<Buyer, PageError> {
     let is_booker = reservation.stay_of_payer(payer).is_none_or(|stay| stay.guest_name.is_none());
@@ -227,9 +221,8 @@ async fn issue(
     form: &mut FormState,
 ) -> Result<Option<InvoiceStatus>, PageError> {
     let NewInvoice { lines, buyer, paid, days, language } = new;
-    let context = bill.context;
-    let desk = bill.desk;
-    let locale = bill.context.locale;
+    let Opened { context, desk, .. } = bill.opened;
+    let locale = context.locale;
     let request = IssueInvoice {
         reservation: bill.reservation.id,
         buyer,
@@ -243,54 +236,51 @@ async fn issue(
         expect: None,
         as_bill: false,
     };
-    match context.client().call(&form.keyed(context, &desk.call), request).await {
+    match bill.call_once(form, request).await {
         Err(Failure::Refused(Refusal::Invalid(InvalidField::InvoicePaid { min, max }))) => {
-            form.reject(
-                "/paid",
-                text!(locale, "desk-amount-range", min = bill.price(min), max = bill.price(max)),
-            );
+            let why = text!(locale, "desk-amount-range", min = bill.price(min), max = bill.price(max));
+            form.reject("/paid", why);
         }
         Err(Failure::Refused(Refusal::Invalid(InvalidField::InvoiceLine { .. }))) => {
             form.fail(text!(locale, "desk-no-invoice-issued"), text!(locale, "desk-charges-conflict"));
         }
-        issued => return super::outcome(context, form, issued),
+        issued => return bill.outcome(form, issued),
     }
     Ok(None)
 }
 
 #[handler]
-pub(in crate::desk) async fn cancel(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
-    let InvoiceToCancel { action: invoice } = Form::of_button(&context, &fields)?;
-    let tab = Tab::of(&context)?;
-    let issued = context.client().call(&opened.desk.call, IssueCreditNote { invoice, expect: None }).await;
-    let done = issued
-        .map(|note| text!(context.locale, "desk-credit-note-issued", number = &note.invoice.content.number));
-    redirect(&mut context, done, &opened.tab_href(tab.payer))
+pub(in crate::desk) async fn cancel(opened: Opened) -> Result<Response, PageError> {
+    let InvoiceToCancel { action: invoice } = opened.button()?;
+    let back = opened.tab_href(opened.tab()?.payer);
+    let note = opened.call(IssueCreditNote { invoice, expect: None }).await;
+    report_credit_note(&opened, note, &back)
+}
+
+fn report_credit_note(
+    opened: &Opened,
+    note: Result<InvoiceStatus, Failure<Refusal>>,
+    back: &str,
+) -> Result<Response, PageError> {
+    let number = note.map(|note| note.invoice.content.number);
+    opened.report_at(
+        number.map(|number| text!(opened.locale(), "desk-credit-note-issued", number = number)),
+        back,
+    )
 }
 
 /// The action of the task for an outdated invoice: cancels a guest's, and leads to the new one.
 #[handler]
-pub(in crate::desk) async fn correct(
-    mut context: PageContext,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let opened = Opened::of(&mut context).await?;
+pub(in crate::desk) async fn correct(Posted(opened): Posted) -> Result<Response, PageError> {
     let reservation = &opened.reservation;
-    let locale = context.locale;
     let Some(outdated) = reservation.outdated_invoices().into_iter().next() else {
         let Some(company) = reservation.company_with_outdated_invoice() else {
-            return Ok(context.redirect(&opened.href()));
+            return Ok(opened.redirect(&opened.href()));
         };
         // It may have many other bookings, so staff chooses between a credit note and a deduction.
-        let account = companies::href(&opened.desk, company);
-        return Ok(context.redirect_with(&account, "heed", text!(locale, "desk-company-invoice-outdated")));
+        let why = text!(opened.locale(), "desk-company-invoice-outdated");
+        return Ok(opened.redirect_with(&companies::href(&opened.desk, company), "heed", why));
     };
-    let invoice = outdated.invoice.id;
-    let payer = reservation.payer_of_invoice(outdated);
-    let issued = context.client().call(&opened.desk.call, IssueCreditNote { invoice, expect: None }).await;
-    let done =
-        issued.map(|note| text!(locale, "desk-credit-note-issued", number = &note.invoice.content.number));
-    redirect(&mut context, done, &format!("{}/invoice{}", opened.href(), bill::query(payer)))
+    let note = opened.call(IssueCreditNote { invoice: outdated.invoice.id, expect: None }).await;
+    report_credit_note(&opened, note, &href(&opened, reservation.payer_of_invoice(outdated)))
 }

@@ -13,12 +13,11 @@ use poem::{Response, handler};
 use protocol::Timestamp;
 use serde::Serialize;
 
-use super::history::Names;
-use super::{Link, Opened};
-use crate::desk::frame::Section;
+use super::bill::Bill;
+use super::{Link, Opened, Posted};
 use crate::desk::words;
 use crate::kit::form::Choice;
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
+use crate::kit::{Form, FormView, PageContext, PageError, format, template, text};
 
 /// The tab.
 #[derive(Serialize)]
@@ -53,12 +52,8 @@ struct Written {
     status: &'static str,
 }
 
-pub(super) fn view(
-    context: &PageContext,
-    opened: &Opened,
-    (names, payments): &(Names, Vec<Payment>),
-) -> Mails {
-    let reservation = &opened.reservation;
+pub(super) fn view(Bill { opened, names, .. }: &Bill<'_>, payments: &[Payment]) -> Mails {
+    let Opened { context, reservation, .. } = *opened;
     let locale = context.locale;
     let written = reservation.correspondence.messages.iter().cloned().map(|message| {
         let GuestMessage { at, by, to, subject, text, invoice, status, .. } = message;
@@ -170,17 +165,10 @@ fn automatic(
 }
 
 #[handler]
-pub(in crate::desk) async fn send_keys(
-    mut context: PageContext,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    context.check_form(&fields)?;
-    let opened = Opened::of(&mut context).await?;
-    let command = SendKeys { reservation: opened.reservation.id, expect: None };
-    let sent = context.client().call(&opened.desk.call, command).await;
-    let email = opened.reservation.booker.guest.email.as_deref().unwrap_or_default();
-    let done = text!(context.locale, "desk-mail-on-its-way", email = email);
-    opened.show_mailed(context, sent.map(|()| done))
+pub(in crate::desk) async fn send_keys(Posted(opened): Posted) -> Result<Response, PageError> {
+    let sent = opened.call(SendKeys { reservation: opened.reservation.id, expect: None }).await;
+    let email = words::email(&opened.reservation);
+    opened.report_mail(sent.map(|()| text!(opened.locale(), "desk-mail-on-its-way", email = email)))
 }
 
 #[derive(Clone, Input)]
@@ -190,17 +178,12 @@ struct GuestLanguage {
 }
 
 #[handler]
-pub(in crate::desk) async fn change_language(
-    mut context: PageContext,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let GuestLanguage { language } = Form::<GuestLanguage>::of_button(&context, &fields)?;
-    let opened = Opened::of(&mut context).await?;
+pub(in crate::desk) async fn change_language(Posted(opened): Posted) -> Result<Response, PageError> {
+    let GuestLanguage { language } = opened.button()?;
     let details = DetailsChange { language: Some(language), ..DetailsChange::default() };
     let command = UpdateReservation { details, ..UpdateReservation::new(opened.reservation.id) };
-    let changed = context.client().call(&opened.desk.call, command).await;
-    let done = text!(context.locale, "desk-mail-language-changed");
-    opened.show_result(context, changed.map(|_| done), "#mails")
+    let done = opened.call(command).await.map(|_| text!(opened.locale(), "desk-mail-language-changed"));
+    opened.report_at(done, &format!("{}#mails", opened.href()))
 }
 
 #[derive(Clone, Input)]
@@ -229,13 +212,9 @@ template!(MessagePage, "desk/booking/message.html");
 
 /// With the parameter `invoice`, that document is attached.
 #[handler]
-pub(in crate::desk) async fn write_message(
-    mut context: PageContext,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
-    let Opened { desk, reservation } = &opened;
-    let link = opened.link(&context, &fields)?;
+pub(in crate::desk) async fn write_message(opened: Opened) -> Result<Response, PageError> {
+    let Opened { context, fields, desk, reservation, .. } = &opened;
+    let link = opened.link()?;
     let of_guest = guest_texts::locale(&reservation.booker.details.language);
     let invoice = fields.one::<InvoiceId, InvoiceId>("invoice");
     let (attached, payer, subject) = match invoice {
@@ -248,47 +227,36 @@ pub(in crate::desk) async fn write_message(
             (None, Payer::Booker, guest_texts::message(of_guest, "found-title", &hotel))
         }
     };
-    let email = address_of(&context, &opened, payer).await.unwrap_or_default();
-    let mut form = Form::showing(&context, NewMessage { email, subject, text: String::new(), invoice });
-    if let Some(NewMessage { email, subject, text, invoice }) = form.submitted(&context, &fields)? {
+    let email = address_of(&opened, payer).await.unwrap_or_default();
+    let mut form = Form::showing(context, NewMessage { email, subject, text: String::new(), invoice });
+    if let Some(NewMessage { email, subject, text, invoice }) = opened.submitted(&mut form)? {
         let to = domain::email::readable(&email);
         let done = text!(context.locale, "desk-mail-on-its-way", email = &to);
-        let (tone, done) = words::mailed(&context, &to, done);
+        let (tone, done) = words::mailed(context, &to, done);
         let command =
             SendMessage { reservation: reservation.id, to: Some(to), subject, text, invoice, expect: None };
-        if form.send(&context, &desk.call, command).await?.is_some() {
-            return Ok(context.redirect_with(&format!("{}#mails", opened.href()), tone, done));
+        if form.send(context, &desk.call, command).await?.is_some() {
+            return Ok(opened.redirect_with(&format!("{}#mails", opened.href()), tone, done));
         }
     }
     let action = if attached.is_some() { "desk-mail-send-invoice" } else { "desk-mail-write" };
-    let title = opened.title(&context, action, None).await?;
+    let title = opened.title(action, None).await?;
     let language = words::language(context.locale, of_guest.language);
     let reply_to = desk.hotel.email.clone();
     let has_server = context.site.has_mail_server();
-    desk.show(
-        &mut context,
-        Section::Other,
-        &title,
-        &MessagePage { link, form: form.view(), attached, language, reply_to, has_server },
-    )
+    opened.show(&title, &MessagePage { link, form: form.view(), attached, language, reply_to, has_server })
 }
 
 /// The address that the form suggests.
-async fn address_of(
-    context: &PageContext,
-    Opened { desk, reservation }: &Opened,
-    payer: Payer,
-) -> Option<String> {
-    let client = context.client();
+async fn address_of(opened: &Opened, payer: Payer) -> Option<String> {
+    let reservation = &opened.reservation;
     let hotel = reservation.hotel;
     match payer {
         Payer::Booker => reservation.booker.guest.email.clone(),
         Payer::Guest(_) => {
             let guest = reservation.stay_of_payer(payer)?.guest_id?;
-            client.call(&desk.call, GetGuest { hotel, guest }).await.ok()?.details.email
+            opened.call(GetGuest { hotel, guest }).await.ok()?.details.email
         }
-        Payer::Company(company) => {
-            client.call(&desk.call, GetCompany { hotel, company }).await.ok()?.details.email
-        }
+        Payer::Company(company) => opened.call(GetCompany { hotel, company }).await.ok()?.details.email,
     }
 }

@@ -10,11 +10,10 @@ use poem::{Response, handler};
 use serde::Serialize;
 use use_cases::payments::{StartFailure, pay_at_hotel};
 
-use super::bill::{Bill, Tab};
-use super::{MinorUnits, Opened, credit, refunds, void};
+use super::bill::Bill;
+use super::{MinorUnits, Opened, Posted, credit, refunds, void};
 use crate::desk::methods::{self, method_name};
-use crate::kit::form::FormState;
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, text};
+use crate::kit::{Form, FormView, PageError, format, text};
 use crate::parts::card;
 
 #[derive(Clone, Input)]
@@ -96,39 +95,34 @@ struct DisputeRow {
     is_open: bool,
 }
 
-pub(super) async fn view(bill: &Bill<'_>, payments: Option<Vec<Payment>>) -> MoneyView {
-    let reservation = bill.reservation;
+pub(super) async fn view(bill: &Bill<'_>, payments: Option<&[Payment]>) -> MoneyView {
+    let reservation = &bill.reservation;
     let payer = bill.tab.payer;
-    let locale = bill.context.locale;
+    let locale = bill.locale();
     let totals = reservation.totals_of(payer);
     let due = totals.due;
     let own = reservation.due_from(payer);
-    let typed = |minor| format::amount_field(locale, minor, reservation.currency);
     let whole = if due > own { "desk-guest-part" } else { "desk-whole-balance" };
-    let mut subjects = Vec::from_iter((own > 0).then(|| (String::new(), text!(locale, whole), typed(own))));
-    for (one, open) in reservation
-        .open_invoices_of(payer)
-        .into_iter()
-        .filter(|(one, open)| *open > 0 && (one.is_on_account || *open < own))
-    {
-        subjects.push((
-            one.invoice.id.to_string(),
-            format!("{} ({})", one.invoice.number, bill.price(open)),
-            typed(open),
-        ));
+    let mut subjects =
+        Vec::from_iter((own > 0).then(|| (String::new(), text!(locale, whole), bill.typed(own))));
+    for (one, open) in reservation.open_invoices_of(payer) {
+        if open > 0 && (one.is_on_account || open < own) {
+            let label = format!("{} ({})", one.invoice.number, bill.price(open));
+            subjects.push((one.invoice.id.to_string(), label, bill.typed(open)));
+        }
     }
-    let mut form = Form::<NewPayment>::new(bill.context);
+    let mut form = Form::<NewPayment>::new(&bill.context);
     form.fill("/amount", subjects.first().map_or("", |first| first.2.as_str()));
-    bill.tab.restore(bill.context, "payment", &mut form);
+    let view = bill.restored("payment", &mut form);
     let excess = form.typed("/excess").parse::<i64>().ok().filter(|excess| *excess > 0 && form.is_valid());
     let question = excess.map(|excess| text!(locale, "desk-excess-question", excess = bill.price(excess)));
     let asked = bill.desk.hotel.methods().find(|method| method.as_str() == form.typed("/method"));
-    let form = form.view_for("payment");
-    let counts = void::counts(bill, payments.as_deref().unwrap_or_default()).await;
+    let counts = void::counts(bill, payments.unwrap_or_default()).await;
     // A payment of 0 only saves a card.
     let is_shown = |payment: &&Payment| {
         payment.payer.unwrap_or_default() == payer && payment.amount.is_some_and(|amount| amount.amount > 0)
     };
+    let shown = payments.into_iter().flatten().filter(is_shown);
     let named = bill.desk.hotel.methods().filter(|method| matches!(method, HotelMethod::Named { .. }));
     MoneyView {
         is_missing: payments.is_none(),
@@ -136,7 +130,7 @@ pub(super) async fn view(bill: &Bill<'_>, payments: Option<Vec<Payment>>) -> Mon
         credit: (totals.credit > 0).then(|| bill.price(totals.credit)),
         on_account: (due > own).then(|| bill.price(due - own)),
         subjects,
-        form,
+        form: view,
         question,
         asked_method: asked.map(|method| method_name(locale, method)),
         payout: refunds::payout(bill).filter(|_| bill.may_refund()),
@@ -146,19 +140,13 @@ pub(super) async fn view(bill: &Bill<'_>, payments: Option<Vec<Payment>>) -> Mon
         takes_card: bill.context.site.has_bank()
             && payer == Payer::Booker
             && super::card::payable(reservation).is_some(),
-        payments: payments
-            .iter()
-            .flatten()
-            .filter(is_shown)
-            .map(|payment| payment_row(bill, payment))
-            .collect(),
+        payments: shown.map(|payment| payment_row(bill, payment)).collect(),
     }
 }
 
 fn payment_row(bill: &Bill<'_>, payment: &Payment) -> PaymentRow {
-    let context = bill.context;
-    let reservation = bill.reservation;
-    let locale = bill.context.locale;
+    let Opened { context, reservation, .. } = bill.opened;
+    let locale = bill.locale();
     let (word, pill) = match payment.status {
         PaymentStatus::Processing => ("desk-in-progress", "heed"),
         PaymentStatus::RequiresAction => ("desk-waiting-for-guest-bank", "heed"),
@@ -210,7 +198,7 @@ fn payment_row(bill: &Bill<'_>, payment: &Payment) -> PaymentRow {
     let at = payment.succeeded_at.unwrap_or(payment.created_at);
     PaymentRow {
         refund: (is_paid && left > 0 && !disputes.blocks_refunds && bill.may_refund())
-            .then(|| refunds::RefundView { form: refunds::form(bill, payment, left) }),
+            .then(|| refunds::form(bill, payment, left)),
         void: void::forms(bill, payment).filter(|_| bill.may_refund()),
         move_credit: received.and_then(|own| credit::form(bill, own)).filter(|_| bill.may_refund()),
         unexplained: received.and_then(|own| refunds::unexplained(bill, own)).filter(|_| bill.may_refund()),
@@ -234,47 +222,37 @@ fn payment_row(bill: &Bill<'_>, payment: &Payment) -> PaymentRow {
 
 /// Records a payment at the hotel.
 #[handler]
-pub(in crate::desk) async fn take_payment(
-    mut context: PageContext,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = Opened::for_form(&mut context, &fields).await?;
-    let tab = Tab::of(&context)?;
-    let mut form = Form::<NewPayment>::new(&context);
-    if let Some(new) = form.submitted(&context, &fields)?
-        && let Some(done) = record(&context, &opened, tab.payer, new, &mut form).await?
-    {
-        return Ok(context.redirect_with(&opened.tab_href(tab.payer), "", done));
-    }
-    Ok(tab.again(&mut context, &opened, "payment", &form))
+pub(in crate::desk) async fn take_payment(Posted(opened): Posted) -> Result<Response, PageError> {
+    let tab = opened.tab()?;
+    let mut form = Form::<NewPayment>::new(&opened.context);
+    let done = record(&opened, tab.payer, &mut form).await?;
+    Ok(opened.back_to_tab(&tab, done, "payment", &form))
 }
 
 /// Waits until the payment has a receipt, and returns the notice. Otherwise the form has the reason, or the excess to ask about.
 async fn record(
-    context: &PageContext,
-    Opened { desk, reservation: found }: &Opened,
+    opened: &Opened,
     payer: Payer,
-    NewPayment { amount, method, invoice, value_date, excess }: NewPayment,
-    form: &mut FormState,
+    form: &mut Form<NewPayment>,
 ) -> Result<Option<String>, PageError> {
+    let Some(NewPayment { amount, method, invoice, value_date, excess }) = opened.submitted(form)? else {
+        return Ok(None);
+    };
+    let Opened { context, desk, reservation: before, .. } = opened;
     let locale = context.locale;
-    let client = context.client();
     // Other values under the form's key are refused: after Back, they would be a second payment and not a correction.
     let call = Call { keyed: desk.call.keyed.clone(), ..form.keyed(context, &desk.call) };
-    let reservation = found.id;
+    let reservation = before.id;
     let method = desk.hotel.method(&method).ok_or(PageError::BadRequest)?;
-    let owed = owed_by(found, payer);
+    let owed = owed_by(before, payer);
     let in_cash = |exact| methods::rounded(&desk.hotel, exact).filter(|_| method.is_cash()).unwrap_or(exact);
-    let due = found.totals_of(payer).due;
+    let due = before.totals_of(payer).due;
     let amount = if amount == due || amount == owed { in_cash(amount) } else { amount };
-    let paid = Money::new(amount, found.currency);
+    let paid = Money::new(amount, before.currency);
     form.fill("/excess", "");
-    let step = found.currency.rounding_increment();
+    let step = before.currency.rounding_increment();
     if amount % step != 0 && amount != due {
-        form.reject(
-            "/amount",
-            text!(locale, "desk-amount-step-invalid", step = format::amount(locale, step, found.currency)),
-        );
+        form.reject("/amount", text!(locale, "desk-amount-step-invalid", step = opened.price(step)));
         return Ok(None);
     }
     if method.is_cash() && !desk.hotel.takes_cash() {
@@ -284,12 +262,12 @@ async fn record(
     let beyond = if amount == in_cash(owed) { 0 } else { amount - owed };
     // The excess may be this form's own first post, which only its key tells. So the command is sent, with an amount that is refused.
     let must_ask = beyond > excess;
-    let amount = Some(if must_ask { Money::new(0, found.currency) } else { paid });
+    let amount = Some(if must_ask { Money::new(0, before.currency) } else { paid });
     // The booker can pay for the other guests too.
     let payer = Some(payer).filter(|payer| *payer != Payer::Booker || invoice.is_some());
     let mode = context.site.dependencies.bank.mode;
     let request = RecordPayment { reservation, method, amount, value_date, mode, invoice, payer };
-    let payment = match pay_at_hotel(client, &call, request).await {
+    let payment = match pay_at_hotel(context.client(), &call, request).await {
         Ok(payment) => payment,
         Err(StartFailure::Payments(Failure::Refused(_))) if must_ask => {
             form.fill("/excess", beyond.to_string());
@@ -304,11 +282,10 @@ async fn record(
             None
         }
         None => Some(text!(locale, "desk-slow-answer")),
-        Some(payment) => Some(text!(
-            locale,
-            "desk-payment-recorded",
-            amount = format::money(locale, payment.amount.unwrap_or(paid))
-        )),
+        Some(payment) => {
+            let amount = format::money(locale, payment.amount.unwrap_or(paid));
+            Some(text!(locale, "desk-payment-recorded", amount = amount))
+        }
     })
 }
 

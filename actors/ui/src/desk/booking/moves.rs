@@ -1,8 +1,8 @@
 //! The page that gives a stay a numbered room, moves it to another, or swaps it with the stay that has that room.
 
 use contracts::reservations::{
-    AssignRoom, Bar, GetReservation, GetTapeChart, Nights, Refusal, RoomStatus, Stay, StayState, StayStatus,
-    SwapRooms, SwappedStay, TapeChart,
+    AssignRoom, Bar, GetReservation, GetTapeChart, Nights, Refusal, Reservation, RoomStatus, Stay, StayState,
+    StayStatus, SwapRooms, SwappedStay, TapeChart,
 };
 use domain::{Date, Hotel, RoomId, RoomType, RoomTypeId};
 use group::Failure;
@@ -10,11 +10,10 @@ use input::{Input, Text};
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::{Link, Opened, outcome};
-use crate::desk::frame::Section;
+use super::{Link, Opened};
 use crate::desk::words;
 use crate::kit::form::Choice;
-use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, format, template, text};
+use crate::kit::{Form, FormView, Locale, PageError, format, template, text};
 
 #[derive(Clone, Input)]
 struct Move {
@@ -70,37 +69,36 @@ struct DoorGroup<'a> {
 }
 
 #[handler]
-pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
-    let Opened { desk, reservation } = &opened;
-    let link = opened.link(&context, &fields)?;
+pub(in crate::desk) async fn show(opened: Opened) -> Result<Response, PageError> {
+    let Opened { context, desk, reservation, .. } = &opened;
+    let link = opened.link()?;
     let locale = context.locale;
     let stay = opened.stay(&link)?.ok_or(PageError::NotFound)?;
-    let mut form = Form::<Move>::new(&context);
+    let mut form = Form::<Move>::new(context);
     form.set_version(reservation.version);
     // A link of the tape chart proposes the room and the night.
-    form.read(&fields);
-    let is_submitted = form.submitted(&context, &fields)?.is_some();
+    form.read(&opened.fields);
+    let is_submitted = opened.submitted(&mut form)?.is_some();
     let last = stay.last_night().date;
     let first = stay.check_in().max(desk.today).min(last);
     let from = form.value.from.map_or(first, |from| from.clamp(first, last));
     let is_swap = is_submitted && !form.value.swap.is_empty();
     if is_submitted && !is_swap {
-        let door = desk.room(&context, form.value.room.filter(|_| form.value.dropped)).await?;
+        let door = desk.room(context, form.value.room.filter(|_| form.value.dropped)).await?;
         if (!form.value.dropped || is_plain(stay, from, door.map(|door| door.room_type)))
-            && let Some(done) = send(&context, &opened, &mut form, stay.number).await?
+            && let Some(done) = send(&opened, &mut form, stay.number).await?
         {
-            return Ok(context.redirect_with(&link.booking, "", done));
+            return Ok(opened.back("", done));
         }
     }
     let nights = Nights { from, to: last };
     let chart = context.client().call(&desk.call, GetTapeChart { hotel: desk.hotel.id, nights }).await?;
     let chosen = form.value.room.or(stay.room_on(from));
-    let swap = chosen.and_then(|room| find_swap(&context, &opened, &chart, stay, (room, from)));
+    let swap = chosen.and_then(|room| find_swap(&opened, &chart, stay, (room, from)));
     match &swap {
         Some(swap) if is_swap && swap.key == form.value.swap => {
-            if let Some(done) = send_swap(&context, &opened, &mut form, swap).await? {
-                return Ok(context.redirect_with(&link.booking, "", done));
+            if let Some(done) = send_swap(&opened, &mut form, swap).await? {
+                return Ok(opened.back("", done));
             }
         }
         _ if is_swap => form.fail(text!(locale, "desk-nothing-saved"), text!(locale, "desk-swap-outdated")),
@@ -109,7 +107,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         None => {}
     }
     let door = chart.rooms.iter().map(|status| &status.room).find(|room| Some(room.id) == chosen);
-    let crowded = crowded(&context, &opened, &chart, (stay, chosen), swap.as_ref()).await?;
+    let crowded = crowded(&opened, &chart, (stay, chosen), swap.as_ref()).await?;
     let upgrade = door.filter(|room| room.room_type != stay.last_night().room_type);
     let option = |RoomStatus { room, condition, .. }: &RoomStatus| {
         let others = chart.bars.iter().filter(|bar| {
@@ -141,11 +139,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
     });
     let groups = groups.collect();
     let [arrival, departure] = [stay.check_in(), stay.check_out()].map(|date| format::day(locale, date));
-    let title = format!(
-        "{} · {}",
-        text!(locale, "desk-move"),
-        stay.guest_name.as_ref().unwrap_or(&reservation.booker.guest.name)
-    );
+    let title = format!("{} · {}", text!(locale, "desk-move"), words::guest(reservation, stay));
     let page = MovePage {
         link,
         form: form.view(),
@@ -163,7 +157,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         upgrade: upgrade.filter(|_| crowded.is_empty()).map(|room| room.id.to_string()),
         too_small: crowded,
     };
-    desk.show(&mut context, Section::Other, &title, &page)
+    opened.show(&title, &page)
 }
 
 /// Whether a room type is another than the booked one, and neither smaller nor cheaper.
@@ -178,34 +172,31 @@ pub(super) fn is_upgrade(hotel: &Hotel, stay: &Stay, room_type: RoomTypeId) -> b
 
 /// The warning that the guests of a stay do not fit into a room of this type. Staff may still move them, and add a bed.
 pub(super) fn too_small(locale: Locale, hotel: &Hotel, stay: &Stay, room_type: RoomTypeId) -> Option<String> {
-    let found = hotel.room_types.iter().find(|one| one.id == room_type)?;
+    let room = hotel.room_types.iter().find(|one| one.id == room_type)?;
     let guests = stay.guests();
-    let sleeps = u32::from(found.sleeps);
-    (!found.fits(guests, &stay.children, 1))
-        .then(|| text!(locale, "desk-room-too-small", name = &found.name, sleeps = sleeps, guests = guests))
+    let sleeps = u32::from(room.sleeps);
+    (!room.fits(guests, &stay.children, 1))
+        .then(|| text!(locale, "desk-room-too-small", name = &room.name, sleeps = sleeps, guests = guests))
 }
 
 /// [`MovePage::too_small`].
 async fn crowded(
-    context: &PageContext,
-    Opened { desk, reservation }: &Opened,
+    Opened { context, desk, reservation, .. }: &Opened,
     chart: &TapeChart,
     (stay, room): (&Stay, Option<RoomId>),
     swap: Option<&Swap>,
 ) -> Result<Vec<(String, String)>, PageError> {
-    let warning = |booker: &String, stay: &Stay, room: Option<RoomId>| {
+    let warning = |booking: &Reservation, stay: &Stay, room: Option<RoomId>| {
         let door = chart.rooms.iter().find(|door| Some(door.room.id) == room)?;
         let why = too_small(context.locale, &desk.hotel, stay, door.room.room_type)?;
-        Some((stay.guest_name.as_ref().unwrap_or(booker).clone(), why))
+        Some((words::guest(booking, stay).to_owned(), why))
     };
-    let mut warnings: Vec<_> = warning(&reservation.booker.guest.name, stay, room).into_iter().collect();
+    let mut warnings: Vec<_> = warning(reservation, stay, room).into_iter().collect();
     if let Some(swap) = swap {
         let side = &swap.command.other;
         let other =
             context.find(&desk.call.masked(), GetReservation { reservation: side.reservation }).await?;
-        warnings.extend(
-            other.stay(side.stay).and_then(|stay| warning(&other.booker.guest.name, stay, Some(side.room))),
-        );
+        warnings.extend(other.stay(side.stay).and_then(|stay| warning(&other, stay, Some(side.room))));
     }
     Ok(warnings)
 }
@@ -218,8 +209,7 @@ fn is_plain(stay: &Stay, from: Date, room_type: Option<RoomTypeId>) -> bool {
 
 /// `chart` has the nights of the stay from `from` on.
 fn find_swap(
-    context: &PageContext,
-    Opened { desk, reservation }: &Opened,
+    Opened { context, desk, reservation, .. }: &Opened,
     chart: &TapeChart,
     stay: &Stay,
     (room, from): (RoomId, Date),
@@ -265,14 +255,9 @@ fn find_swap(
 }
 
 /// As [`send`].
-async fn send_swap(
-    context: &PageContext,
-    Opened { desk, .. }: &Opened,
-    form: &mut Form<Move>,
-    swap: &Swap,
-) -> Result<Option<String>, PageError> {
-    let locale = context.locale;
-    let result = context.client().call(&form.keyed(context, &desk.call), swap.command.clone()).await;
+async fn send_swap(opened: &Opened, form: &mut Form<Move>, swap: &Swap) -> Result<Option<String>, PageError> {
+    let locale = opened.locale();
+    let result = opened.call_once(form, swap.command.clone()).await;
     if let Err(Failure::Refused(Refusal::RoomTaken { night } | Refusal::SoldOut { night })) = &result {
         let why = text!(locale, "desk-swap-does-not-fit", date = format::day(locale, *night));
         form.fail(text!(locale, "desk-nothing-saved"), why);
@@ -281,26 +266,22 @@ async fn send_swap(
     let done = |[name, _, number, _]: &[String; 4]| {
         text!(locale, "desk-room-assigned", name = name, numbers = number)
     };
-    Ok(outcome(context, form, result)?.map(|_| swap.sides.each_ref().map(done).join(" ")))
+    Ok(opened.outcome(form, result)?.map(|_| swap.sides.each_ref().map(done).join(" ")))
 }
 
 /// Returns the notice of the move. `None` after a refusal, which the form then shows.
-async fn send(
-    context: &PageContext,
-    Opened { desk, reservation }: &Opened,
-    form: &mut Form<Move>,
-    stay: u16,
-) -> Result<Option<String>, PageError> {
+async fn send(opened: &Opened, form: &mut Form<Move>, stay: u16) -> Result<Option<String>, PageError> {
+    let Opened { context, desk, reservation, .. } = opened;
     let locale = context.locale;
     let room = form.value.room.filter(|_| !form.value.unlock);
     let from = room.and(form.value.from);
     let command = AssignRoom { reservation: reservation.id, expect: form.opened_with(), stay, room, from };
-    let result = context.client().call(&form.keyed(context, &desk.call), command).await;
+    let result = opened.call_once(form, command).await;
     if let Err(Failure::Refused(Refusal::SoldOut { night })) = &result {
         form.reject("/room", text!(locale, "desk-room-type-full", date = format::day(locale, *night)));
         return Ok(None);
     }
-    let Some(moved) = outcome(context, form, result)? else { return Ok(None) };
+    let Some(moved) = opened.outcome(form, result)? else { return Ok(None) };
     let doors = desk.rooms_of(context, &moved).await?.rooms;
     let name = moved.stay(stay).and_then(|stay| stay.guest_name.as_ref()).unwrap_or(&moved.booker.guest.name);
     let nights = moved.stay(stay).map_or(&[][..], |stay| &stay.nights[..]);

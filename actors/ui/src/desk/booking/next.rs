@@ -5,13 +5,11 @@ use contracts::reservations::{
 };
 use serde::Serialize;
 
-use super::bill::Tab;
 use super::{Opened, final_invoice};
 use crate::desk::{actions, words};
-use crate::kit::{PageContext, format, text};
+use crate::kit::text;
 
 pub(in crate::desk) struct Actions<'a> {
-    pub context: &'a PageContext,
     pub opened: &'a Opened,
     pub doors: &'a RoomSelection,
 }
@@ -78,32 +76,30 @@ impl Actions<'_> {
             return;
         };
         let stay = plain.stay;
-        let leaving = actions::due(self.context, self.opened, DeskAction::CheckOut, stay);
+        let leaving = actions::due(self.opened, DeskAction::CheckOut, stay);
         if !final_invoice::payers(self.opened, &leaving).is_empty() {
             plain.kind = "second";
-            let label = text!(self.context.locale, "desk-check-out-with-invoice");
+            let label = text!(self.opened.locale(), "desk-check-out-with-invoice");
             buttons.push(Button { href, label, action: actions::WITH_INVOICE, stay, ..Button::default() });
         }
     }
 
     /// On the tab of a guest who is due to leave, the amount that this guest has to pay.
     fn warning_of_tab(&self) -> Option<String> {
-        let locale = self.context.locale;
+        let locale = self.opened.locale();
         let reservation = &self.opened.reservation;
-        let payer = Tab::of(self.context).ok()?.payer;
+        let payer = self.opened.tab().ok()?.payer;
         let stay = Some(payer.stay()?);
         let due = reservation.due_from(payer);
-        let leaves = !actions::due(self.context, self.opened, DeskAction::CheckOut, stay).is_empty();
-        let amount = format::amount(locale, due, reservation.currency);
-        let unpaid = text!(locale, "desk-still-to-pay", due = amount);
+        let leaves = !actions::due(self.opened, DeskAction::CheckOut, stay).is_empty();
+        let unpaid = text!(locale, "desk-still-to-pay", due = self.opened.price(due));
         (leaves && due > 0).then(|| format!("{}: {unpaid}", self.name(stay)))
     }
 
     /// The buttons in the row of a room. The primary one of the page is in its header.
     pub(super) fn of_room(&self, stay: &Stay) -> Vec<Button> {
         let number = Some(stay.number);
-        let is_due =
-            |action: &DeskAction| !actions::due(self.context, self.opened, *action, number).is_empty();
+        let is_due = |action: &DeskAction| !actions::due(self.opened, *action, number).is_empty();
         let next = actions::ALL.into_iter().filter(is_due).map(|action| self.button(action, &[stay], number));
         let undo = actions::reversible(self.opened, stay).map(|action| self.undo(action, number));
         let in_row = |button: Button| {
@@ -116,7 +112,7 @@ impl Actions<'_> {
     /// One button for all rooms that are due. Of several rooms, it says which or how many.
     fn of_all(&self, action: DeskAction) -> Option<Button> {
         let reservation = &self.opened.reservation;
-        let stays = actions::due(self.context, self.opened, action, None);
+        let stays = actions::due(self.opened, action, None);
         // A check-out of all is that of the rooms in house, also of those that have nights left.
         let takes_others = action == DeskAction::CheckOut
             && reservation.status() == Status::CheckedIn
@@ -129,7 +125,7 @@ impl Actions<'_> {
             [_] if reservation.stays.len() == 1 => return Some(self.button(action, &stays, None)),
             [one] => (Some(one.number), self.name(Some(one.number))),
             _ if takes_others => return None,
-            _ => (None, text!(self.context.locale, "rooms", rooms = stays.len())),
+            _ => (None, text!(self.opened.locale(), "rooms", rooms = stays.len())),
         };
         let button = self.button(action, &stays, stay);
         Some(Button { label: format!("{} · {rooms}", button.label), ..button })
@@ -144,9 +140,9 @@ impl Actions<'_> {
             DeskAction::CheckOut => ("desk-check-out", "desk-check-out-anyway"),
             DeskAction::NoShow => ("desk-no-show", "desk-no-show"),
         };
-        let locale = self.context.locale;
+        let locale = self.opened.locale();
         let href = self.href(actions::name(wanted));
-        let warnings = actions::warnings(self.context, self.opened, wanted, stays, self.doors);
+        let warnings = actions::warnings(self.opened, wanted, stays, self.doors);
         let (label, kind, action) = match text!(locale, key) {
             label if wanted == DeskAction::NoShow => (label, "quiet", ""),
             label if warnings.is_empty() => (label, "", ""),
@@ -157,13 +153,13 @@ impl Actions<'_> {
 
     fn undo(&self, action: DeskAction, stay: Option<u16>) -> Button {
         let action = actions::name(action);
-        let label = text!(self.context.locale, &format!("desk-undo-{action}"));
+        let label = text!(self.opened.locale(), &format!("desk-undo-{action}"));
         Button { href: self.href("undo"), label, kind: "quiet", action, stay, ..Button::default() }
     }
 
     /// The notice of the last action, which was for this stay or for all. Today shows it too.
     pub fn done(&self, stay: Option<u16>) -> Option<Done> {
-        let locale = self.context.locale;
+        let locale = self.opened.locale();
         let reservation = &self.opened.reservation;
         let entry = reservation.timeline.iter().rfind(|entry| entry.event != TimelineEvent::DepartedEarly)?;
         let one =
@@ -199,8 +195,8 @@ impl Actions<'_> {
 
     /// One for the booking if all its rooms have overstayed, and else one for each.
     fn overstays(&self) -> Vec<Overstay> {
-        let Opened { desk, reservation } = self.opened;
-        let locale = self.context.locale;
+        let Opened { desk, reservation, .. } = self.opened;
+        let locale = self.opened.locale();
         let nights = |stay: &Stay| reservation.nights_overstayed_by(stay, desk.today);
         let overstay = |stay: Option<u16>, count: u32| {
             let late = text!(locale, "desk-overstay", nights = text!(locale, "nights", nights = count));
@@ -228,7 +224,7 @@ impl Actions<'_> {
     }
 
     fn name(&self, stay: Option<u16>) -> String {
-        words::subject(self.context.locale, &self.opened.reservation, stay, &self.doors.rooms)
+        words::subject(self.opened.locale(), &self.opened.reservation, stay, &self.doors.rooms)
     }
 
     fn href(&self, path: &str) -> String {

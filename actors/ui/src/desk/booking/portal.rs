@@ -10,10 +10,9 @@ use input::{Input, Text};
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::{Link, Opened, outcome};
-use crate::desk::frame::Section;
+use super::{Link, Opened};
 use crate::desk::words;
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
+use crate::kit::{Form, FormView, PageContext, PageError, template, text};
 
 #[derive(Clone, Input)]
 pub(in crate::desk) struct Entry {
@@ -99,31 +98,29 @@ fn shown(reservation: &Reservation) -> Entry {
 }
 
 #[handler]
-pub(in crate::desk) async fn edit(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
-    let Opened { desk, reservation } = &opened;
-    let link = opened.link(&context, &fields)?;
-    let mut form = Form::<Entry>::showing(&context, shown(reservation));
+pub(in crate::desk) async fn edit(opened: Opened) -> Result<Response, PageError> {
+    let Opened { context, fields, reservation, .. } = &opened;
+    let link = opened.link()?;
+    let mut form = Form::<Entry>::showing(context, shown(reservation));
     form.set_version(reservation.version);
-    let is_submitted = form.submitted(&context, &fields)?.is_some();
-    let portal = if is_submitted && !fields.has("remove") { entry(&context, &mut form) } else { None };
+    let is_submitted = opened.submitted(&mut form)?.is_some();
+    let portal = if is_submitted && !fields.has("remove") { entry(context, &mut form) } else { None };
     if is_submitted && form.is_valid() {
         let command = SetPortal { reservation: reservation.id, portal, expect: form.opened_with() };
-        let result = context.client().call(&form.keyed(&context, &desk.call), command).await;
+        let result = opened.call_once(&form, command).await;
         if let Err(Failure::Refused(refusal)) = &result {
-            reject(&context, &mut form, refusal);
+            reject(context, &mut form, refusal);
         }
-        if form.is_valid() && outcome(&context, &mut form, result)?.is_some() {
-            let done = text!(context.locale, "desk-source-saved");
-            return Ok(context.redirect_with(&link.booking, "", done));
+        if form.is_valid() && opened.outcome(&mut form, result)?.is_some() {
+            return Ok(opened.back("", text!(context.locale, "desk-source-saved")));
         }
     }
-    let title = opened.title(&context, "desk-portal", None).await?;
+    let title = opened.title("desk-portal", None).await?;
     let page = PortalPage {
         link,
         form: form.view(),
         portal: PortalView::new(&form),
         may_remove: reservation.may_remove_portal(),
     };
-    desk.show(&mut context, Section::Other, &title, &page)
+    opened.show(&title, &page)
 }

@@ -11,11 +11,10 @@ use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::bill::{self, Bill, MayBeTicked, Tab, Ticked};
+use super::bill::{self, Bill, MayBeTicked, Ticked};
 use super::{Opened, StayNumber, corrections};
-use crate::desk::outcome::redirect;
 use crate::kit::form::{Choice, FormState};
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, text};
+use crate::kit::{Form, FormView, PageContext, PageError, format, text};
 
 /// The most articles and extras that have a button. The form with a quantity has all of them.
 const BUTTONS_MAX: usize = 12;
@@ -103,8 +102,7 @@ struct ExternalForm {
 }
 
 pub(super) fn forms(bill: &Bill<'_>) -> Forms {
-    let context = bill.context;
-    let reservation = bill.reservation;
+    let Opened { context, reservation, .. } = bill.opened;
     let hotel = &bill.desk.hotel;
     let tab = &bill.tab;
     let locale = context.locale;
@@ -130,10 +128,9 @@ pub(super) fn forms(bill: &Bill<'_>) -> Forms {
         items.iter().map(|one| Choice::new(one.id, format!("{}, {}", one.name, price(one.amount)))),
     );
     let buttons = items.iter().filter(|one| !one.is_compulsory && one.amount > 0).take(BUTTONS_MAX);
-    for (name, form) in [("charge", &mut *charge), ("extra", &mut *extra), ("discount", &mut *discount)] {
+    for form in [&mut *charge, &mut *extra, &mut *discount] {
         form.offer("/stay", rooms.clone());
         form.fill("/stay", tab.payer.stay().or(tab.post_to).map(|stay| stay.to_string()).unwrap_or_default());
-        tab.restore(context, name, form);
     }
     let booker = Choice::new(
         Payer::Booker,
@@ -158,10 +155,10 @@ pub(super) fn forms(bill: &Bill<'_>) -> Forms {
     let can_discount = !charges.is_empty() && bill.may_refund();
     discount.offer("/lines", charges);
     Forms {
-        charge: is_open.then(|| charge.view_for("charge")),
-        extra: (is_open && !items.is_empty()).then(|| extra.view_for("extra")),
+        charge: is_open.then(|| bill.restored("charge", &mut charge)),
+        extra: (is_open && !items.is_empty()).then(|| bill.restored("extra", &mut extra)),
         articles: buttons.map(|one| (one.id.to_string(), one.name.clone(), price(one.amount))).collect(),
-        discount: can_discount.then(|| discount.view_for("discount")),
+        discount: can_discount.then(|| bill.restored("discount", &mut discount)),
         waiver: waiver(bill).filter(|_| bill.may_refund()),
         external: ExternalAmount::ALL.into_iter().filter_map(|kind| external(bill, kind)).collect(),
         split: corrections::split_form(bill, payers.clone()),
@@ -199,17 +196,16 @@ fn waiver(bill: &Bill<'_>) -> Option<FormView> {
     let taxed = owed.filter(|line| line.taxes.iter().any(|tax| tax.is_tourist_tax()));
     let stays: BTreeSet<u16> = taxed.filter_map(|line| line.stay).collect();
     let first = bill.tab.payer.stay().filter(|own| stays.contains(own)).or(stays.first().copied())?;
-    let mut form = Form::<NewWaiver>::new(bill.context);
+    let mut form = Form::<NewWaiver>::new(&bill.context);
     form.offer("/stay", stays.into_iter().map(|stay| Choice::new(stay, bill.name_of(Payer::Guest(stay)))));
     form.fill("/stay", first.to_string());
-    bill.tab.restore(bill.context, "waiver", &mut form);
-    Some(form.view_for("waiver"))
+    Some(bill.restored("waiver", &mut form))
 }
 
 /// `None` if the booking has no such amount. Paying back is offered while there is credit, or an amount to correct.
 fn external(bill: &Bill<'_>, kind: ExternalAmount) -> Option<ExternalForm> {
-    let reservation = bill.reservation;
-    let locale = bill.context.locale;
+    let reservation = &bill.reservation;
+    let locale = bill.locale();
     let amount = reservation.external_amount(kind).filter(|_| bill.may_refund())?;
     if kind.method().is_some() && amount == 0 && reservation.booker_totals().credit == 0 {
         return None;
@@ -224,57 +220,43 @@ fn external(bill: &Bill<'_>, kind: ExternalAmount) -> Option<ExternalForm> {
         ExternalAmount::PaidBackByTransfer => ("desk-pay-back-by-transfer", "desk-pay-back-hint"),
     };
     let kind = kind.path_segment();
-    let mut form = Form::showing(bill.context, NewAmount { amount });
-    bill.tab.restore(bill.context, kind, &mut form);
-    Some(ExternalForm {
-        kind,
-        title: text!(locale, title),
-        hint: text!(locale, hint),
-        form: form.view_for(kind),
-    })
+    let form = bill.restored(kind, &mut Form::showing(&bill.context, NewAmount { amount }));
+    Some(ExternalForm { kind, title: text!(locale, title), hint: text!(locale, hint), form })
 }
 
 /// A line from the booker's tab follows the routing. On another tab it is that payer's.
 #[handler]
-pub(in crate::desk) async fn post_line(
-    mut context: PageContext,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
-    let tab = Tab::of(&context)?;
+pub(in crate::desk) async fn post_line(opened: Opened) -> Result<Response, PageError> {
+    let context = &opened.context;
+    let tab = opened.tab()?;
     let kind = context.param::<String>("kind")?;
-    let mut charge = Form::<NewCharge>::new(&context);
-    let mut extra = Form::<NewExtra>::new(&context);
-    let mut discount = Form::<NewDiscount>::new(&context);
-    let mut waiver = Form::<NewWaiver>::new(&context);
-    let mut corrected = Form::<NewAmount>::new(&context);
+    let mut charge = Form::<NewCharge>::new(context);
+    let mut extra = Form::<NewExtra>::new(context);
+    let mut discount = Form::<NewDiscount>::new(context);
+    let mut waiver = Form::<NewWaiver>::new(context);
+    let mut corrected = Form::<NewAmount>::new(context);
     let (new, form): (Option<(_, NewLine)>, &mut FormState) = match kind.as_str() {
-        "charge" => {
-            (charge.submitted(&context, &fields)?.map(|new| (new.stay, new.charge.into())), &mut *charge)
-        }
-        "extra" => (extra.submitted(&context, &fields)?.map(|new| (new.stay, new.item.into())), &mut *extra),
+        "charge" => (opened.submitted(&mut charge)?.map(|new| (new.stay, new.charge.into())), &mut *charge),
+        "extra" => (opened.submitted(&mut extra)?.map(|new| (new.stay, new.item.into())), &mut *extra),
         "discount" => {
             // Ticked charges go before the room.
             let line = |NewDiscount { stay, discount, lines }| {
                 (stay.filter(|_| lines.is_empty()), discount.on(bill::numbers(&lines)))
             };
-            (discount.submitted(&context, &fields)?.map(line), &mut *discount)
+            (opened.submitted(&mut discount)?.map(line), &mut *discount)
         }
-        "waiver" => {
-            (waiver.submitted(&context, &fields)?.map(|new| (new.stay, new.waiver.into())), &mut *waiver)
-        }
+        "waiver" => (opened.submitted(&mut waiver)?.map(|new| (new.stay, new.waiver.into())), &mut *waiver),
         name => {
             let kind = ExternalAmount::ALL.into_iter().find(|kind| kind.path_segment() == name);
             let kind = kind.ok_or(PageError::NotFound)?;
-            let new = corrected.submitted(&context, &fields)?;
+            let new = opened.submitted(&mut corrected)?;
             (new.map(|NewAmount { amount }| (None, NewLine::External { kind, amount })), &mut *corrected)
         }
     };
     if let Some((stay, line)) = new {
         let payer = Some(tab.payer).filter(|payer| *payer != Payer::Booker);
         let request = PostLine { stay, payer, ..PostLine::new(opened.reservation.id, line) };
-        let posted = context.client().call(&form.keyed(&context, &opened.desk.call), request).await;
-        if let Some(posted) = super::outcome(&context, form, posted)? {
+        if let Some(posted) = opened.send(form, request).await? {
             let payer = posted.reservation.folio.line(posted.number).map_or(tab.payer, |line| line.payer);
             let done = text!(context.locale, "desk-posted-to-folio");
             // The next article is usually for the same room.
@@ -282,54 +264,39 @@ pub(in crate::desk) async fn post_line(
                 Some(stay) => format!("{}?payer={payer}&post_to={stay}", opened.href()),
                 None => opened.tab_href(payer),
             };
-            return Ok(context.redirect_with(&back, "", done));
+            return Ok(opened.redirect_with(&back, "", done));
         }
     }
-    Ok(tab.again(&mut context, &opened, &kind, form))
+    Ok(opened.back_to_tab(&tab, None, &kind, form))
 }
 
 #[handler]
-pub(in crate::desk) async fn move_lines(
-    mut context: PageContext,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
-    let back = opened.tab_href(Tab::of(&context)?.payer);
-    let Some(LinesToMove { lines, to }) = Form::<LinesToMove>::new(&context).submitted(&context, &fields)?
-    else {
-        let why = text!(context.locale, "desk-bill-tick-lines");
-        return Ok(context.redirect_with(&back, "failed", why));
+pub(in crate::desk) async fn move_lines(opened: Opened) -> Result<Response, PageError> {
+    let back = opened.tab_href(opened.tab()?.payer);
+    let Some(LinesToMove { lines, to }) = opened.submitted(&mut Form::new(&opened.context))? else {
+        return Ok(opened.redirect_with(&back, "failed", text!(opened.locale(), "desk-bill-tick-lines")));
     };
-    let request = MoveLines {
-        reservation: opened.reservation.id,
-        lines: bill::numbers(&lines),
-        payer: to,
-        expect: None,
-    };
-    let moved = context.client().call(&opened.desk.call, request).await;
-    let done = moved.map(|after| with_credit(&context, &opened, &after, "desk-bill-moved"));
-    redirect(&mut context, done, &back)
+    let lines = bill::numbers(&lines);
+    let request = MoveLines { reservation: opened.reservation.id, lines, payer: to, expect: None };
+    let moved = opened.call(request).await;
+    opened.report_at(moved.map(|after| with_credit(&opened, &after, "desk-bill-moved")), &back)
 }
 
 #[handler]
-pub(in crate::desk) async fn set_routing(
-    mut context: PageContext,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
-    let NewRouting { rooms, others, moves_lines } = Form::of_button(&context, &fields)?;
+pub(in crate::desk) async fn set_routing(opened: Opened) -> Result<Response, PageError> {
+    let NewRouting { rooms, others, moves_lines } = opened.button()?;
     let routing = Routing { rooms, others };
     let request = SetRouting { reservation: opened.reservation.id, routing, moves_lines, expect: None };
-    let saved = context.client().call(&opened.desk.call, request).await;
-    let done = saved.map(|after| with_credit(&context, &opened, &after, "desk-bill-routing-saved"));
-    redirect(&mut context, done, &opened.href())
+    let done =
+        opened.call(request).await.map(|after| with_credit(&opened, &after, "desk-bill-routing-saved"));
+    opened.report(done)
 }
 
 /// The message `done`, and the amount that was paid for lines that have moved.
-pub(super) fn with_credit(context: &PageContext, before: &Opened, after: &Reservation, done: &str) -> String {
-    let locale = context.locale;
+pub(super) fn with_credit(before: &Opened, after: &Reservation, done: &str) -> String {
+    let locale = before.locale();
     let credit = after.owed_to_guest() - before.reservation.owed_to_guest();
-    let amount = format::amount(locale, credit, after.currency);
+    let amount = before.price(credit);
     let hint = (credit > 0).then(|| format!(" {}", text!(locale, "desk-bill-credit", amount = amount)));
     text!(locale, done) + &hint.unwrap_or_default()
 }

@@ -11,11 +11,10 @@ use input::{Input, Text};
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::{Link, Opened, outcome};
-use crate::desk::frame::Section;
+use super::{Link, Opened};
 use crate::desk::words;
 use crate::kit::format::{self, amount};
-use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, template, text};
+use crate::kit::{Form, FormView, Locale, PageContext, PageError, template, text};
 
 pub(super) fn agreed(price: Option<i64>, per: Option<AgreedPriceUnit>) -> Option<AgreedPrice> {
     Some(per.unwrap_or_default().price(price?))
@@ -126,35 +125,32 @@ pub(super) fn obstacle(context: &PageContext, refusal: &Refusal) -> String {
 }
 
 #[handler]
-pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
-    let Opened { desk, reservation } = &opened;
-    let link = opened.link(&context, &fields)?;
+pub(in crate::desk) async fn show(opened: Opened) -> Result<Response, PageError> {
+    let Opened { context, desk, reservation, .. } = &opened;
+    let link = opened.link()?;
     let own = opened.stay(&link)?.filter(|_| reservation.stays.len() > 1);
     let locale = context.locale;
     let stay = own.map(|stay| stay.number);
-    let mut form = Form::<NewPrice>::new(&context);
-    let is_submitted = form.submitted(&context, &fields)?.is_some();
-    let typed = Form::<NewPrice>::new(&context).read(&fields).filter(|_| context.is_posted());
+    let mut form = Form::<NewPrice>::new(context);
+    let is_submitted = opened.submitted(&mut form)?.is_some();
+    let typed = Form::<NewPrice>::new(context).read(&opened.fields).filter(|_| context.is_posted());
     let version = format!("{}.", reservation.version);
-    let done = |context: &mut PageContext| {
-        context.redirect_with(&link.booking, "", text!(locale, "desk-price-change-done"))
-    };
+    let done = || opened.back("", text!(locale, "desk-price-change-done"));
     let mut change = None;
     let mut refused = None;
     if let Some(price) = typed.and_then(|typed| agreed(Some(typed.agreed_price), typed.agreed_per)) {
         let preview = PreviewPrice { reservation: reservation.id, stay, quote: None, price };
         match context.attempt(&desk.call, preview).await? {
-            Ok(found) => change = Some(found),
+            Ok(previewed) => change = Some(previewed),
             // The form has shown a change, which has been made: it is posted again.
             Err(Refusal::NothingChanges)
                 if is_submitted
                     && !form.value.shown.is_empty()
                     && !form.value.shown.starts_with(&version) =>
             {
-                return Ok(done(&mut context));
+                return Ok(done());
             }
-            Err(refusal) => refused = Some(obstacle(&context, &refusal)),
+            Err(refusal) => refused = Some(obstacle(context, &refusal)),
         }
     }
     let key = |change: &StayChange| format!("{version}{}", change.quote.total);
@@ -164,9 +160,8 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
                 expect: Some(reservation.version),
                 ..ChangeStay::new(reservation.id, change.quote.clone())
             };
-            let result = context.client().call(&desk.call, command).await;
-            if outcome(&context, &mut form, result)?.is_some() {
-                return Ok(done(&mut context));
+            if opened.outcome(&mut form, opened.call(command).await)?.is_some() {
+                return Ok(done());
             }
         }
         Some(_) => form.fail(text!(locale, "desk-nothing-saved"), text!(locale, "desk-check-new-offers")),
@@ -177,7 +172,7 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         Some(stay) => (stay.room_name.clone(), stay.nights.iter().map(|night| night.price).collect()),
         None => (booked.rooms_text(), booked.nights_with_rooms().map(|(_, price)| price).collect()),
     };
-    let title = opened.title(&context, "desk-change-price", stay).await?;
+    let title = opened.title("desk-change-price", stay).await?;
     let page = PricePage {
         link,
         form: form.view(),
@@ -188,5 +183,5 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         obstacle: refused,
         shown: change.as_ref().map(key).unwrap_or_default(),
     };
-    desk.show(&mut context, Section::Other, &title, &page)
+    opened.show(&title, &page)
 }

@@ -13,8 +13,7 @@ use use_cases::payments::{RefundChoice, RefundFailure};
 use super::Opened;
 use super::bill::{Bill, MayBeTicked, Tab, numbers};
 use crate::desk::methods::{self, method_name};
-use crate::desk::outcome::redirect;
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, text};
+use crate::kit::{Form, FormView, PageError, text};
 
 #[derive(Clone, Input)]
 struct NewRefund {
@@ -49,17 +48,15 @@ pub(super) struct Task {
 
 #[derive(Serialize)]
 pub(super) struct RefundView {
-    pub form: FormView,
+    form: FormView,
 }
 
 /// The form that refunds a payment, of which `left` can still be refunded. It proposes the payer's credit, and no more.
-pub(super) fn form(bill: &Bill<'_>, payment: &Payment, left: i64) -> FormView {
+pub(super) fn form(bill: &Bill<'_>, payment: &Payment, left: i64) -> RefundView {
     let credit = bill.reservation.totals_of(bill.tab.payer).credit;
     let mut form = refund_of(bill, payment.id, credit.min(left), payment.hotel_method);
     form.offer("/lines", bill.reducible());
-    let id = payment.id.to_string();
-    bill.tab.restore(bill.context, &id, &mut form);
-    form.view_for(id)
+    RefundView { form: bill.restored(&payment.id.to_string(), &mut form) }
 }
 
 /// The payer's credit that only staff can return. It goes against the latest payment, as far as that reaches.
@@ -83,10 +80,10 @@ fn refund_of(
     amount: i64,
     method: Option<HotelMethod>,
 ) -> Form<NewRefund> {
-    let mut form = Form::<NewRefund>::new(bill.context);
+    let mut form = Form::<NewRefund>::new(&bill.context);
     form.fill("/payment", payment.to_string());
     if amount > 0 {
-        form.fill("/amount", format::amount_field(bill.context.locale, amount, bill.reservation.currency));
+        form.fill("/amount", bill.typed(amount));
     }
     if let Some(method) = method {
         // Money goes back the way it came, even if the hotel no longer takes it that way.
@@ -96,7 +93,7 @@ fn refund_of(
         form.fill("/payment_method", method.as_str());
         form.offer(
             "/payment_method",
-            methods::choices(bill.context.locale, former.into_iter().chain(hotel.methods())),
+            methods::choices(bill.locale(), former.into_iter().chain(hotel.methods())),
         );
     }
     form
@@ -105,25 +102,21 @@ fn refund_of(
 /// The choice for a refund in the bank's dashboard that has exceeded the payer's credit.
 pub(super) fn unexplained(bill: &Bill<'_>, payment: &ReceivedPayment) -> Option<Task> {
     (payment.unexplained > 0).then(|| {
-        let name = format!("explain-{}", payment.id);
-        let mut form = Form::<RefundExplain>::new(bill.context);
+        let mut form = Form::<RefundExplain>::new(&bill.context);
         form.fill("/payment_id", payment.id.to_string());
-        bill.tab.restore(bill.context, &name, &mut form);
-        Task { amount: bill.price(payment.unexplained), in_cash: None, form: form.view_for(name) }
+        let form = bill.restored(&format!("explain-{}", payment.id), &mut form);
+        Task { amount: bill.price(payment.unexplained), in_cash: None, form }
     })
 }
 
 /// Refunds a part or all of a payment.
 #[handler]
-pub(in crate::desk) async fn give_refund(
-    mut context: PageContext,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
-    let tab = Tab::of(&context)?;
-    let locale = context.locale;
-    let mut form = Form::<NewRefund>::new(&context);
-    if let Some(NewRefund { payment, amount, terms, lines }) = form.submitted(&context, &fields)? {
+pub(in crate::desk) async fn give_refund(opened: Opened) -> Result<Response, PageError> {
+    let context = &opened.context;
+    let tab = opened.tab()?;
+    let mut form = Form::<NewRefund>::new(context);
+    let mut done = None;
+    if let Some(NewRefund { payment, amount, terms, lines }) = opened.submitted(&mut form)? {
         let RefundTerms { reason, beyond_credit, payment_method, allow_overdraft } = terms;
         let (method, amount) = payout_of(&opened, payment, payment_method.as_deref(), amount)?;
         let request = RequestRefund { payment, amount: Some(amount), reason, method, expect: None };
@@ -133,24 +126,20 @@ pub(in crate::desk) async fn give_refund(
             expect: None,
             allows_overdraft: allow_overdraft,
         };
-        let call = form.keyed(&context, &opened.desk.call);
+        let call = form.keyed(context, &opened.desk.call);
         let started = match use_cases::payments::refund(context.client(), &call, request, choice).await {
             Ok(refund) => Some(refund),
-            Err(RefundFailure::Reservations(failure)) => super::outcome(&context, &mut form, Err(failure))?,
+            Err(RefundFailure::Reservations(failure)) => opened.outcome(&mut form, Err(failure))?,
             Err(RefundFailure::Payments(failure)) => form.outcome(Err(failure))?,
         };
-        if started.is_some() {
-            let amount = format::amount(locale, amount, opened.reservation.currency);
-            let done = text!(locale, "desk-amount-refunded", amount = amount);
-            return Ok(context.redirect_with(&opened.tab_href(tab.payer), "", done));
-        }
+        done = started.map(|_| text!(context.locale, "desk-amount-refunded", amount = opened.price(amount)));
     }
-    Ok(tab.again(&mut context, &opened, &form.value.payment.to_string(), &form))
+    Ok(opened.back_to_tab(&tab, done, &form.value.payment.to_string(), &form))
 }
 
 /// The method and the amount of a refund. The whole credit is rounded if it is paid out in cash.
 fn payout_of(
-    Opened { desk, reservation }: &Opened,
+    Opened { desk, reservation, .. }: &Opened,
     payment: PaymentId,
     code: Option<&str>,
     amount: i64,
@@ -166,56 +155,44 @@ fn payout_of(
 }
 
 #[handler]
-pub(in crate::desk) async fn explain(
-    mut context: PageContext,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
-    let tab = Tab::of(&context)?;
-    let mut form = Form::<RefundExplain>::new(&context);
-    if let Some(RefundExplain { payment_id, beyond_credit, why }) = form.submitted(&context, &fields)? {
-        let request = ExplainRefund {
-            reservation: opened.reservation.id,
-            payment: payment_id,
-            beyond_credit,
-            reason: why.reason,
-            expect: None,
-        };
-        let explained = context.client().call(&opened.desk.call, request).await;
-        let done = explained.map(|_| text!(context.locale, "desk-saved"));
-        return redirect(&mut context, done, &opened.tab_href(tab.payer));
-    }
-    Ok(tab.again(&mut context, &opened, &format!("explain-{}", form.value.payment_id), &form))
+pub(in crate::desk) async fn explain(opened: Opened) -> Result<Response, PageError> {
+    let tab = opened.tab()?;
+    let mut form = Form::<RefundExplain>::new(&opened.context);
+    let Some(RefundExplain { payment_id: payment, beyond_credit, why }) = opened.submitted(&mut form)? else {
+        return Ok(opened.back_to_tab(&tab, None, &format!("explain-{}", form.value.payment_id), &form));
+    };
+    let reservation = opened.reservation.id;
+    let request = ExplainRefund { reservation, payment, beyond_credit, reason: why.reason, expect: None };
+    let done = opened.call(request).await.map(|_| text!(opened.locale(), "desk-saved"));
+    opened.report_at(done, &opened.tab_href(tab.payer))
 }
 
 /// Staff has paid out a refund that the bank could not make.
 #[handler]
-pub(in crate::desk) async fn settle(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
-    let Settlement { payment, refund, payment_method, mut note } = Form::of_button(&context, &fields)?;
-    let tab = Tab::of(&context)?;
+pub(in crate::desk) async fn settle(opened: Opened) -> Result<Response, PageError> {
+    let Settlement { payment, refund, payment_method, mut note } = opened.button()?;
+    let context = &opened.context;
+    let tab = opened.tab()?;
     let method = methods::chosen(&opened.desk.hotel, payment_method.as_deref())?;
     if let Some(method) = method.filter(|_| note.is_empty()) {
         note = method_name(context.locale, method);
     }
     let request = SettleRefund { payment, refund, note, method, expect: None, checked: None };
     let settled = use_cases::payments::settle_refund(context.client(), &opened.desk.call, request).await;
-    finish(&mut context, settled, "desk-payout-recorded", &opened.tab_href(tab.payer))
+    report(&opened, &tab, settled, "desk-payout-recorded")
 }
 
-/// Redirects to `back`, which shows the message `done` or the words of a refusal.
-pub(super) fn finish(
-    context: &mut PageContext,
+/// Returns to a tab, which shows the message `done` or the words of a refusal.
+pub(super) fn report(
+    opened: &Opened,
+    tab: &Tab,
     result: Result<(), RefundFailure>,
     done: &str,
-    back: &str,
 ) -> Result<Response, PageError> {
+    let back = &opened.tab_href(tab.payer);
     match result {
-        Ok(()) => {
-            let done = text!(context.locale, done);
-            Ok(context.redirect_with(back, "", done))
-        }
-        Err(RefundFailure::Reservations(failure)) => redirect(context, Err(failure), back),
-        Err(RefundFailure::Payments(failure)) => redirect(context, Err(failure), back),
+        Ok(()) => Ok(opened.redirect_with(back, "", text!(opened.locale(), done))),
+        Err(RefundFailure::Reservations(failure)) => opened.report_at(Err(failure), back),
+        Err(RefundFailure::Payments(failure)) => opened.report_at(Err(failure), back),
     }
 }

@@ -7,9 +7,8 @@ use poem::{Response, handler};
 use serde::Serialize;
 
 use super::Opened;
-use crate::desk::frame::Section;
 use crate::desk::{register, words};
-use crate::kit::{Fields, PageContext, PageError, format, template, text};
+use crate::kit::{PageError, format, template, text};
 use crate::parts::registration::{RegistrationView, RoomForm};
 
 #[derive(Serialize)]
@@ -42,10 +41,9 @@ struct Paper {
 }
 
 #[handler]
-pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
-    let Opened { desk, reservation } = &opened;
-    let link = opened.link(&context, &fields)?;
+pub(in crate::desk) async fn show(opened: Opened) -> Result<Response, PageError> {
+    let Opened { context, fields, desk, reservation, .. } = &opened;
+    let link = opened.link()?;
     let settings = desk.hotel.guest_register;
     let locale = context.locale;
     let comes =
@@ -56,22 +54,22 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
     };
     let entries =
         context.find(&desk.call, GetRegistrationForms { reservation: reservation.id }).await?.entries;
-    let can_edit = reservation.state == State::Confirmed && reservation.booker.erased_at.is_none();
+    let can_edit = reservation.state == State::Confirmed && !opened.is_erased();
     let mut registration = None;
     if let [stay] = stays[..]
         && can_edit
         && comes(&stay)
     {
-        let mut room = RoomForm::new(&context, (reservation, stay), &entries, settings);
-        if room.save(&context, &desk.call, &fields).await?.is_some() {
+        let mut room = RoomForm::new(context, (reservation, stay), &entries, settings);
+        if room.save(context, &desk.call, fields).await?.is_some() {
             let own = format!("{}/registration?stay={}", opened.href(), stay.number);
-            return Ok(context.redirect_with(&own, "", text!(locale, "desk-saved")));
+            return Ok(opened.redirect_with(&own, "", text!(locale, "desk-saved")));
         }
         registration = Some(room.view(locale));
     }
-    let (entries, is_masked) = to_print(&context, &opened, entries, fields.has("numbers")).await?;
+    let (entries, is_masked) = to_print(&opened, entries, fields.has("numbers")).await?;
     let own_stay = link.stay.map(|stay| format!("&stay={stay}")).unwrap_or_default();
-    let doors = desk.rooms_of(&context, reservation).await?.rooms;
+    let doors = desk.rooms_of(context, reservation).await?.rooms;
     let headings = register::headings(locale, settings);
     let paper = |stay: &&Stay| {
         let entry = entries.iter().find(|entry| entry.stay == stay.number);
@@ -99,15 +97,13 @@ pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> R
         unmask: is_masked.then(|| format!("?numbers=1{own_stay}")),
         registration,
     };
-    let title = text!(locale, "desk-registration-form");
-    desk.show(&mut context, Section::Other, &title, &page)
+    opened.show(&text!(locale, "desk-registration-form"), &page)
 }
 
 /// The entries for the sheets, and whether they have masked numbers. Full numbers need a recent sign-in and an entry in the security
 /// log. A check-in goes on without them, so only a user who `insists` is led to the sign-in.
 async fn to_print(
-    context: &PageContext,
-    Opened { desk, reservation }: &Opened,
+    Opened { context, desk, reservation, .. }: &Opened,
     masked: Vec<RegisterEntry>,
     insists: bool,
 ) -> Result<(Vec<RegisterEntry>, bool), PageError> {

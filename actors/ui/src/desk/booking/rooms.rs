@@ -7,10 +7,9 @@ use poem::{Response, handler};
 use serde::Serialize;
 
 use super::next::{Actions, Button};
-use super::{Link, Opened, departure, moves, outcome, price};
-use crate::desk::frame::Section;
+use super::{Link, Opened, departure, moves, price};
 use crate::desk::words;
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
+use crate::kit::{Form, FormView, PageError, format, template, text};
 use crate::parts::party;
 
 #[derive(Serialize)]
@@ -47,8 +46,8 @@ pub(super) fn rows(actions: &Actions<'_>) -> Vec<RoomRow> {
 }
 
 fn row(actions: &Actions<'_>, stay: &Stay, status: StayStatus) -> RoomRow {
-    let Actions { context, opened, doors } = *actions;
-    let Opened { desk, reservation } = opened;
+    let Actions { opened, doors } = *actions;
+    let Opened { context, desk, reservation, .. } = opened;
     let locale = context.locale;
     let is_open = opened.can_change() && matches!(status, StayStatus::Expected | StayStatus::InHouse);
     let is_confirmed = reservation.state == State::Confirmed;
@@ -92,10 +91,7 @@ fn row(actions: &Actions<'_>, stay: &Stay, status: StayStatus) -> RoomRow {
         too_small: open_nights()
             .find_map(|night| moves::too_small(locale, &desk.hotel, stay, night.upgrade?)),
         free_nights: price::free_nights(locale, open_nights()),
-        guest: guest_texts::guest_name(
-            locale,
-            stay.guest_name.as_ref().unwrap_or(&reservation.booker.guest.name),
-        ),
+        guest: guest_texts::guest_name(locale, words::guest(reservation, stay)),
         party: party::of_room(locale, &stay.party()),
         dates,
         length,
@@ -115,7 +111,7 @@ fn row(actions: &Actions<'_>, stay: &Stay, status: StayStatus) -> RoomRow {
         can_change: is_open && has_others && !reservation.terms.is_day_use,
         can_change_price: has_price && has_others,
         can_cancel: is_open && has_others && status == StayStatus::Expected,
-        can_leave_early: has_others && departure::is_early(context, reservation, Some(stay.number)),
+        can_leave_early: has_others && departure::is_early(opened, Some(stay.number)),
         buttons: if has_others { actions.of_room(stay) } else { Vec::new() },
     }
 }
@@ -136,27 +132,21 @@ struct RoomGuestPage<'a> {
 template!(RoomGuestPage<'_>, "desk/booking/name.html");
 
 #[handler]
-pub(in crate::desk) async fn name_guest(
-    mut context: PageContext,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
-    let Opened { desk, reservation } = &opened;
-    let link = opened.link(&context, &fields)?;
+pub(in crate::desk) async fn name_guest(opened: Opened) -> Result<Response, PageError> {
+    let Opened { context, reservation, .. } = &opened;
+    let link = opened.link()?;
     let stay = opened.stay(&link)?.ok_or(PageError::NotFound)?;
-    let mut form = Form::showing(&context, RoomGuest { guest_name: stay.guest_name.clone() });
-    if let Some(RoomGuest { guest_name }) = form.submitted(&context, &fields)? {
+    let mut form = Form::showing(context, RoomGuest { guest_name: stay.guest_name.clone() });
+    if let Some(RoomGuest { guest_name }) = opened.submitted(&mut form)? {
         let command = UpdateReservation {
             guest_names: vec![(stay.number, guest_name)],
             ..UpdateReservation::new(reservation.id)
         };
-        let result = context.client().call(&desk.call, command).await;
-        if outcome(&context, &mut form, result)?.is_some() {
-            let done = text!(context.locale, "desk-guest-name-saved");
-            return Ok(context.redirect_with(&link.booking, "", done));
+        if opened.outcome(&mut form, opened.call(command).await)?.is_some() {
+            return Ok(opened.back("", text!(context.locale, "desk-guest-name-saved")));
         }
     }
-    let title = opened.title(&context, "desk-guest", link.stay).await?;
+    let title = opened.title("desk-guest", link.stay).await?;
     let page = RoomGuestPage { link, form: form.view(), booker: &reservation.booker.guest.name };
-    desk.show(&mut context, Section::Other, &title, &page)
+    opened.show(&title, &page)
 }

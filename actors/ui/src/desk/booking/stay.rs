@@ -15,10 +15,10 @@ use poem::{Response, handler};
 use serde::{Deserialize, Serialize};
 
 use super::price::{self, Cost};
-use super::{Link, Opened, outcome};
-use crate::desk::frame::Section;
+use super::{Link, Opened};
 use crate::desk::words::{self, read_ages};
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
+use crate::kit::form::FormState;
+use crate::kit::{Fields, Form, FormView, PageError, format, template, text};
 use crate::parts::extras::{self, ExtraField};
 
 /// An offer, its request, the version of the reservation for which it was priced, and how.
@@ -103,37 +103,30 @@ struct OfferRow {
 }
 
 #[handler]
-pub(in crate::desk) async fn change_stay(
-    context: PageContext,
-    fields: Fields,
-) -> Result<Response, PageError> {
-    page(context, fields, false).await
+pub(in crate::desk) async fn change_stay(opened: Opened) -> Result<Response, PageError> {
+    page(&opened, false).await
 }
 
 #[handler]
-pub(in crate::desk) async fn add_room(context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    page(context, fields, true).await
+pub(in crate::desk) async fn add_room(opened: Opened) -> Result<Response, PageError> {
+    page(&opened, true).await
 }
 
-async fn page(mut context: PageContext, mut fields: Fields, adds: bool) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
-    let Opened { desk, reservation } = &opened;
-    let link = opened.link(&context, &fields)?;
+async fn page(opened: &Opened, adds: bool) -> Result<Response, PageError> {
+    let Opened { context, desk, reservation, .. } = opened;
+    let link = opened.link()?;
     let own = opened.stay(&link)?.filter(|_| reservation.stays.len() > 1);
     let locale = context.locale;
     let booked = reservation.as_quote();
-    let start = if adds {
-        new_room(&opened)?
-    } else {
-        GetOffers::as_booked(reservation, own.map(|stay| stay.number))
-    };
+    let start =
+        if adds { new_room(opened)? } else { GetOffers::as_booked(reservation, own.map(|stay| stay.number)) };
     let price_list = (&desk.hotel.extras[..], desk.hotel.currency);
     let current = booked.current_extras();
     let mut extra_fields =
         if adds { Vec::new() } else { extras::fields(locale, price_list, &current, None, booked.guests) };
-    add_defaults(&mut fields, &start, &extra_fields);
-    let mut form = Form::<Wanted>::new(&context);
-    let is_submitted = form.submitted(&context, &fields)?.is_some();
+    let fields = with_defaults(&opened.fields, &start, &extra_fields);
+    let mut form = Form::<Wanted>::new(context);
+    let is_submitted = form.submitted(context, &fields)?.is_some();
     let mut request = form.read(&fields).and_then(|wanted| {
         let dates = StayDates::new(wanted.check_in, wanted.check_out);
         let stay = dates.map_err(|why| form.reject("/check_out", wording::for_staff(locale, &why))).ok()?;
@@ -154,8 +147,8 @@ async fn page(mut context: PageContext, mut fields: Fields, adds: bool) -> Resul
     if let Some(request) = request {
         match shown.filter(|_| is_submitted) {
             Some(sealed) if sealed.1 == request && sealed.3 == pricing => {
-                if let Some((tone, done)) = send(&context, &opened, &mut form, sealed).await? {
-                    return Ok(context.redirect_with(&link.booking, tone, done));
+                if let Some((tone, done)) = send(opened, &mut form, sealed).await? {
+                    return Ok(opened.back(tone, done));
                 }
             }
             None if !is_submitted => {}
@@ -166,13 +159,13 @@ async fn page(mut context: PageContext, mut fields: Fields, adds: bool) -> Resul
             }
             _ => form.fail(text!(locale, "desk-nothing-saved"), text!(locale, "desk-check-new-offers")),
         }
-        let found = find_offers(&context, &opened, &mut form, &request).await?;
-        let rows = found.iter().map(|offer| row(&context, &opened, &request, offer.quote.clone(), pricing));
+        let available = find_offers(opened, &mut form, &request).await?;
+        let rows = available.iter().map(|offer| row(opened, &request, offer.quote.clone(), pricing));
         for row in join_all(rows).await {
             match row {
                 Ok(row) => offers.push(row),
                 Err(Failure::Refused(refusal)) if matches!(pricing, Pricing::Agreed(_)) => {
-                    obstacle = Some(price::obstacle(&context, &refusal));
+                    obstacle = Some(price::obstacle(context, &refusal));
                 }
                 Err(_) => {}
             }
@@ -183,14 +176,14 @@ async fn page(mut context: PageContext, mut fields: Fields, adds: bool) -> Resul
             (!adds && offer.rate_plan == plan, offer.rate_plan == chosen);
     }
     offers.sort_by_key(|offer| !offer.is_booked_rate);
-    let door = desk.room(&context, form.value.room).await?;
+    let door = desk.room(context, form.value.room).await?;
     if let Some(door) = door.as_ref().filter(|_| offers.iter().all(|offer| !offer.is_chosen))
         && let Some(offer) = offers.iter_mut().find(|offer| offer.room_type == door.room_type)
     {
         offer.is_chosen = true;
     }
     let action = if adds { "desk-add-room" } else { "desk-change-stay" };
-    let title = opened.title(&context, action, own.map(|stay| stay.number)).await?;
+    let title = opened.title(action, own.map(|stay| stay.number)).await?;
     let rooms = own.map_or_else(|| booked.rooms_text(), |stay| stay.room_name.clone());
     let [from, to] = [start.stay.check_in(), start.stay.check_out()].map(|date| format::day(locale, date));
     let guests = text!(locale, "guests", guests = start.guests);
@@ -207,11 +200,11 @@ async fn page(mut context: PageContext, mut fields: Fields, adds: bool) -> Resul
         offers,
         obstacle,
     };
-    desk.show(&mut context, Section::Other, &title, &page)
+    opened.show(&title, &page)
 }
 
 /// One room for two, on the nights of the booking that are not over, also at the rates of its company.
-fn new_room(Opened { desk, reservation }: &Opened) -> Result<GetOffers, PageError> {
+fn new_room(Opened { desk, reservation, .. }: &Opened) -> Result<GetOffers, PageError> {
     let first = reservation.dates().check_in().max(desk.today);
     let dates = StayDates::new(first, reservation.departure().max(first.plus_days(1)));
     let request = GetOffers::new(desk.hotel.id, dates.map_err(|_| PageError::BadRequest)?, 2, 1);
@@ -220,26 +213,26 @@ fn new_room(Opened { desk, reservation }: &Opened) -> Result<GetOffers, PageErro
 
 /// A room for a pick-up is offered at the rates of its block first, in place of the usual prices of these rate plans.
 async fn find_offers(
-    context: &PageContext,
-    Opened { desk, reservation }: &Opened,
-    form: &mut Form<Wanted>,
+    opened: &Opened,
+    form: &mut FormState,
     request: &GetOffers,
 ) -> Result<Vec<Offer>, PageError> {
+    let Opened { context, desk, reservation, .. } = opened;
     let mut request = request.clone();
-    let mut usual = context.client().call(&desk.call, request.clone()).await;
+    let mut usual = opened.call(request.clone()).await;
     // The company is not active any more.
     if matches!(usual, Err(Failure::Refused(Refusal::Company(_)))) {
         request.company = None;
-        usual = context.client().call(&desk.call, request.clone()).await;
+        usual = opened.call(request.clone()).await;
     }
-    let Some(usual) = outcome(context, form, usual)? else { return Ok(Vec::new()) };
+    let Some(usual) = opened.outcome(form, usual)? else { return Ok(Vec::new()) };
     if request.change_of.is_some() || reservation.origin.block.is_none() {
         return Ok(usual.offers);
     }
     // Refused if the block has none of these nights.
     let of_block =
         context.attempt(&desk.call, GetOffers { block: reservation.origin.block, ..request }).await?;
-    let mut offers = of_block.map(|found| found.offers).unwrap_or_default();
+    let mut offers = of_block.map(|of_block| of_block.offers).unwrap_or_default();
     let plans: Vec<_> = offers.iter().map(|offer| offer.quote.rate_plan).collect();
     let is_other =
         |offer: &Offer| !offer.quote.combined.is_empty() || !plans.contains(&offer.quote.rate_plan);
@@ -248,7 +241,7 @@ async fn find_offers(
 }
 
 /// A link names only the values that change, and the form lacks the fields that cannot.
-fn add_defaults(fields: &mut Fields, start: &GetOffers, extras: &[ExtraField]) {
+fn with_defaults(fields: &Fields, start: &GetOffers, extras: &[ExtraField]) -> Fields {
     let ages: Vec<_> = start.children.iter().flatten().map(u8::to_string).collect();
     let defaults = [
         ("check_in", start.stay.check_in().to_string()),
@@ -257,14 +250,14 @@ fn add_defaults(fields: &mut Fields, start: &GetOffers, extras: &[ExtraField]) {
         ("children", ages.join(", ")),
         ("rooms", start.rooms.to_string()),
     ];
-    fields.0.extend(defaults.map(|(name, value)| (name.to_owned(), value)));
-    fields.0.extend(extras.iter().map(|extra| (extra.name.clone(), extra.quantity.to_string())));
+    let defaults = defaults.map(|(name, value)| (name.to_owned(), value));
+    let extras = extras.iter().map(|extra| (extra.name.clone(), extra.quantity.to_string()));
+    Fields(fields.0.iter().cloned().chain(defaults).chain(extras).collect())
 }
 
 /// Fails for a change that would be refused.
 async fn row(
-    context: &PageContext,
-    Opened { desk, reservation }: &Opened,
+    Opened { context, desk, reservation, .. }: &Opened,
     request: &GetOffers,
     mut quote: Quote,
     pricing: Pricing,
@@ -305,26 +298,24 @@ async fn row(
 
 /// Returns the tone and the text of the notice. `None` after a refusal, which the form then shows.
 async fn send(
-    context: &PageContext,
-    Opened { desk, reservation: before }: &Opened,
+    opened: &Opened,
     form: &mut Form<Wanted>,
     (quote, request, version, pricing): Sealed,
 ) -> Result<Option<(&'static str, String)>, PageError> {
+    let Opened { context, desk, reservation: before, .. } = opened;
     let locale = context.locale;
     let reservation = before.id;
-    let call = form.keyed(context, &desk.call);
     let expect = Some(version);
     if request.change_of.is_none() {
         let name = |line: &str| Some(line.trim().to_owned()).filter(|name| !name.is_empty());
         let guest_names = form.value.guest_names.lines().map(name).collect();
-        let result = context.client().call(&call, AddStays { reservation, quote, guest_names, expect }).await;
-        return Ok(outcome(context, form, result)?.map(|_| ("", text!(locale, "desk-room-added"))));
+        let added = opened.send(form, AddStays { reservation, quote, guest_names, expect }).await?;
+        return Ok(added.map(|_| ("", text!(locale, "desk-room-added"))));
     }
     let stay = quote.changed_room.unwrap_or(before.lead_stay().number);
     let keep_price = pricing == Pricing::Kept;
     let command = ChangeStay { expect, keep_price, ..ChangeStay::new(reservation, quote) };
-    let result = context.client().call(&call, command).await;
-    if outcome(context, form, result)?.is_none() {
+    if opened.send(form, command).await?.is_none() {
         return Ok(None);
     }
     // The bar was dragged to other dates and to another room at once.

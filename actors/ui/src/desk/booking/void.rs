@@ -9,10 +9,10 @@ use poem::{Response, handler};
 use serde::Serialize;
 
 use super::Opened;
-use super::bill::{Bill, Tab};
-use super::refunds::finish;
+use super::bill::Bill;
+use super::refunds;
 use crate::desk::methods;
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, text};
+use crate::kit::{Form, FormView, PageError, format, text};
 
 /// The number of business days, from that of a payment on, in which the next cash count is looked for.
 const COUNT_DAYS_MAX: i32 = 7;
@@ -42,7 +42,7 @@ pub(super) struct Count {
 /// `None` unless staff has entered the payment, and nothing of it has gone back.
 pub(super) fn forms(bill: &Bill<'_>, payment: &Payment) -> Option<VoidForms> {
     let entered = payment.hotel_method.filter(|_| payment.status == PaymentStatus::Succeeded)?;
-    let context = bill.context;
+    let context = &bill.context;
     let mut method = Form::<Void>::new(context);
     let mut void = Form::<Void>::new(context);
     method.fill("/payment", payment.id.to_string());
@@ -54,11 +54,9 @@ pub(super) fn forms(bill: &Bill<'_>, payment: &Payment) -> Option<VoidForms> {
     method.fill("/payment_method", others.first()?.value.clone());
     method.offer("/payment_method", others);
     method.fill("/reason", text!(context.locale, "desk-wrong-method"));
-    let name = format!("void-{}", payment.id);
-    bill.tab.restore(context, &name, &mut void);
     let method =
         (entered != HotelMethod::MovedCredit).then(|| method.view_for(format!("method-{}", payment.id)));
-    Some(VoidForms { method, void: void.view_for(name) })
+    Some(VoidForms { method, void: bill.restored(&format!("void-{}", payment.id), &mut void) })
 }
 
 /// The counts that have absorbed the errors of voided payments, and are not reversed.
@@ -86,7 +84,7 @@ pub(super) async fn counts(bill: &Bill<'_>, payments: &[Payment]) -> Vec<Count> 
         // The count may have had a small difference of its own.
         let explains = |count: &CashEntry| count.amount.abs_diff(error) < count.amount.unsigned_abs();
         let Some(count) = next_count(bill, voided).await.filter(explains) else { continue };
-        let locale = bill.context.locale;
+        let locale = bill.locale();
         let day = format::day(locale, count.date);
         let difference = format::amount(locale, count.amount, count.currency);
         if counts.iter().all(|known| known.entry != count.number) {
@@ -109,7 +107,7 @@ async fn next_count(bill: &Bill<'_>, voided: &Payment) -> Option<CashEntry> {
     for days in 0..COUNT_DAYS_MAX.min(last.0 - first.0 + 1) {
         let date = Some(first.plus_days(days));
         let request = GetCashDay { hotel: hotel.id, date, after: 0, limit: CASH_PAGE_MAX as u32 };
-        let day = bill.context.client().call(&bill.desk.call, request).await.ok()?;
+        let day = bill.call(request).await.ok()?;
         let is_between =
             |entry: &CashEntry| entry.kind == CashKind::Count && (from..=until).contains(&entry.at);
         if let Some(count) = day.entries.into_iter().find(is_between) {
@@ -120,17 +118,17 @@ async fn next_count(bill: &Bill<'_>, voided: &Payment) -> Option<CashEntry> {
 }
 
 #[handler]
-pub(in crate::desk) async fn send(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let opened = Opened::of(&mut context).await?;
-    let tab = Tab::of(&context)?;
-    let mut form = Form::<Void>::new(&context);
-    let Some(Void { payment, why }) = form.submitted(&context, &fields)? else {
-        return Ok(tab.again(&mut context, &opened, &format!("void-{}", form.value.payment), &form));
+pub(in crate::desk) async fn send(opened: Opened) -> Result<Response, PageError> {
+    let context = &opened.context;
+    let tab = opened.tab()?;
+    let mut form = Form::<Void>::new(context);
+    let Some(Void { payment, why }) = opened.submitted(&mut form)? else {
+        return Ok(opened.back_to_tab(&tab, None, &format!("void-{}", form.value.payment), &form));
     };
     let replace_with = methods::chosen(&opened.desk.hotel, why.payment_method.as_deref())?;
     let request = VoidPayment { payment, reason: why.reason, replace_with, expect: None };
     let done = if request.replace_with.is_some() { "desk-payment-replaced" } else { "desk-payment-voided" };
-    let call = form.keyed(&context, &opened.desk.call);
+    let call = form.keyed(context, &opened.desk.call);
     let voided = use_cases::payments::void(context.client(), &call, request).await;
-    finish(&mut context, voided, done, &opened.tab_href(tab.payer))
+    refunds::report(&opened, &tab, voided, done)
 }
