@@ -1,42 +1,41 @@
 //! One booking for staff, on one screen: its rooms, its bill, and its history. Forms that need more than a line have pages of their own.
 
-pub(super) mod bill;
-pub(super) mod cancel;
-pub(super) mod card;
-pub(super) mod changes;
+mod bill;
+mod cancel;
+mod card;
+mod changes;
 mod collection;
-pub(super) mod company;
-pub(super) mod corrections;
-pub(super) mod credit;
+mod company;
+mod corrections;
+mod credit;
 pub(super) mod departure;
 pub(super) mod final_invoice;
 mod guest;
 mod history;
-pub(super) mod invoice;
-pub(super) mod mails;
+mod invoice;
+mod mails;
 mod money;
-pub(super) mod moves;
+mod moves;
 pub(super) mod next;
 mod opened;
 pub(super) mod portal;
-pub(super) mod postings;
-pub(super) mod price;
-pub(super) mod printed_bill;
-pub(super) mod refunds;
-pub(super) mod registration;
-pub(super) mod rooms;
-pub(super) mod stay;
-pub(super) mod void;
+mod postings;
+mod price;
+mod printed_bill;
+mod refunds;
+mod registration;
+mod rooms;
+mod stay;
+mod void;
 
-pub(super) use collection::{change_deadline, charge_again, send_link, waive};
-pub(super) use money::take_payment;
 pub(super) use opened::{Opened, Posted};
 
 use contracts::channels::{ChannelPayment, ChannelTouristTax};
 use contracts::payments::ListReservationPayments;
 use contracts::reservations::{BookingNumber, Payer, Reservation, Source, Status, Stay};
+use edge::{get, get_and_post};
 use input::Int;
-use poem::{Response, handler};
+use poem::{Response, Route, handler};
 use serde::Serialize;
 
 use self::bill::Bill;
@@ -50,6 +49,28 @@ use crate::parts::view::{HotelView, StaySummary};
 pub(super) type StayNumber = Int<1, 65_535>;
 /// An amount that a page has shown, and that its form passes on without formatting.
 pub(super) type MinorUnits = Int<0, { i64::MAX }>;
+
+/// Adds the pages and the buttons of a booking to the routes of the desk.
+pub(super) fn add_to(routes: Route) -> Route {
+    let subjects = [
+        changes::add_to,
+        collection::add_to,
+        corrections::add_to,
+        invoice::add_to,
+        mails::add_to,
+        money::add_to,
+        postings::add_to,
+        refunds::add_to,
+        stay::add_to,
+    ];
+    subjects
+        .into_iter()
+        .fold(routes, |routes, add_to| add_to(routes))
+        .at("/desk/:hotel/bookings/:reservation/company", get_and_post(company::choose))
+        .at("/desk/:hotel/bookings/:reservation", get(show))
+        .at("/desk/:hotel/bookings/:reservation/portal", get_and_post(portal::edit))
+        .at("/desk/:hotel/bookings/:reservation/registration", get_and_post(registration::show))
+}
 
 #[derive(Serialize)]
 struct BookingPage<'a> {
@@ -108,7 +129,7 @@ struct Details<'a> {
 }
 
 #[handler]
-pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
+async fn show(opened: Opened) -> Result<Response, PageError> {
     let Opened { context, fields, desk, reservation } = &opened;
     // The lists of Today know that something is due, but not from whom.
     let owes = |payer: &Payer| reservation.due_from(*payer) > 0;

@@ -51,7 +51,7 @@ struct CancelPage {
 template!(CancelPage, "desk/booking/cancel.html");
 
 #[handler]
-pub(in crate::desk) async fn show(opened: Opened) -> Result<Response, PageError> {
+pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
     let Opened { context, desk, reservation, .. } = &opened;
     let link = opened.link()?;
     let locale = context.locale;

@@ -49,7 +49,7 @@ pub(super) fn payable(reservation: &Reservation) -> Option<Money> {
 }
 
 #[handler]
-pub(in crate::desk) async fn show(opened: Opened) -> Result<Response, PageError> {
+pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
     let Opened { context, reservation, .. } = &opened;
     let href = opened.href();
     let Some(due) = payable(reservation).filter(|_| context.site.has_bank()) else {

@@ -4,8 +4,9 @@ use contracts::reservations::{
     AddNote, DetailsChange, Guest, NoteText, Requests, SendLink, UpdateReservation,
 };
 use domain::input::Country;
+use edge::{get_and_post, post};
 use input::Input;
-use poem::{Response, handler};
+use poem::{Response, Route, handler};
 use serde::Serialize;
 
 use super::{Link, Opened, Posted};
@@ -13,6 +14,13 @@ use crate::desk::words;
 use crate::kit::form::Choice;
 use crate::kit::{Form, FormView, PageError, template, text};
 use crate::parts::registration::countries;
+
+pub(super) fn add_to(routes: Route) -> Route {
+    routes
+        .at("/desk/:hotel/bookings/:reservation/guest", get_and_post(change_guest))
+        .at("/desk/:hotel/bookings/:reservation/notes", post(add_note))
+        .at("/desk/:hotel/bookings/:reservation/mail", post(send_mail))
+}
 
 #[derive(Clone, Input)]
 struct Contact {
@@ -33,7 +41,7 @@ struct ContactPage {
 template!(ContactPage, "desk/booking/contact.html");
 
 #[handler]
-pub(in crate::desk) async fn change_guest(opened: Opened) -> Result<Response, PageError> {
+async fn change_guest(opened: Opened) -> Result<Response, PageError> {
     let Opened { context, reservation, .. } = &opened;
     let link = opened.link()?;
     let guest = reservation.booker.guest.clone();
@@ -68,7 +76,7 @@ struct NewNote {
 }
 
 #[handler]
-pub(in crate::desk) async fn add_note(Posted(opened): Posted) -> Result<Response, PageError> {
+async fn add_note(Posted(opened): Posted) -> Result<Response, PageError> {
     let NewNote { note } = opened.button()?;
     let added = opened.call(AddNote { reservation: opened.reservation.id, text: note, expect: None }).await;
     opened.report(added.map(|_| String::new()))
@@ -76,7 +84,7 @@ pub(in crate::desk) async fn add_note(Posted(opened): Posted) -> Result<Response
 
 /// Mails the confirmation again, with a new link.
 #[handler]
-pub(in crate::desk) async fn send_mail(Posted(opened): Posted) -> Result<Response, PageError> {
+async fn send_mail(Posted(opened): Posted) -> Result<Response, PageError> {
     let sent = opened.call(SendLink { reservation: opened.reservation.id, expect: None }).await;
     opened.report_mail(
         sent.map(|sent| text!(opened.locale(), "desk-confirmation-sent", email = words::email(&sent))),

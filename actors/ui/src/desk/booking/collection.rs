@@ -9,8 +9,9 @@ use contracts::reservations::{
     RequestPayment, RequestReason, RetryCharge, SavedCardCharge, Source, Status, WaiveFees,
 };
 use domain::{Date, Money};
+use edge::post;
 use input::Input;
-use poem::{Response, handler};
+use poem::{Response, Route, handler};
 use serde::Serialize;
 
 use super::{Opened, Posted};
@@ -18,6 +19,14 @@ use crate::desk::words;
 use crate::kit::format::{self, amount};
 use crate::kit::{Form, PageError, text};
 use crate::parts::terms;
+
+pub(super) fn add_to(routes: Route) -> Route {
+    routes
+        .at("/desk/:hotel/bookings/:reservation/payment-link", post(send_link))
+        .at("/desk/:hotel/bookings/:reservation/charge", post(charge_again))
+        .at("/desk/:hotel/bookings/:reservation/option", post(change_deadline))
+        .at("/desk/:hotel/bookings/:reservation/waive", post(waive))
+}
 
 /// The variable `terms` of `desk/booking/terms.html`.
 #[derive(Serialize)]
@@ -168,7 +177,7 @@ const fn request_title(reason: RequestReason) -> &'static str {
 }
 
 #[handler]
-pub(in crate::desk) async fn send_link(Posted(opened): Posted) -> Result<Response, PageError> {
+async fn send_link(Posted(opened): Posted) -> Result<Response, PageError> {
     let Opened { context, reservation, .. } = &opened;
     let locale = context.locale;
     let Some(link) = opened.submitted(&mut Form::<PaymentLinkCreate>::new(context))? else {
@@ -188,7 +197,7 @@ pub(in crate::desk) async fn send_link(Posted(opened): Posted) -> Result<Respons
 }
 
 #[handler]
-pub(in crate::desk) async fn charge_again(opened: Opened) -> Result<Response, PageError> {
+async fn charge_again(opened: Opened) -> Result<Response, PageError> {
     let mut form = Form::<SavedCardCharge>::new(&opened.context);
     let Some(SavedCardCharge { amount }) = opened.submitted(&mut form)? else {
         return Ok(opened.back("failed", text!(opened.locale(), "desk-charge-amount-invalid")));
@@ -200,7 +209,7 @@ pub(in crate::desk) async fn charge_again(opened: Opened) -> Result<Response, Pa
 }
 
 #[handler]
-pub(in crate::desk) async fn waive(Posted(opened): Posted) -> Result<Response, PageError> {
+async fn waive(Posted(opened): Posted) -> Result<Response, PageError> {
     let waived = opened.call(WaiveFees { reservation: opened.reservation.id, expect: None }).await;
     opened.report(waived.map(|_| text!(opened.locale(), "desk-fee-waived")))
 }
@@ -218,7 +227,7 @@ struct DeadlineChange {
 
 /// Extends or confirms an option, or extends the time to pay a deposit. An option is released like any other hold.
 #[handler]
-pub(in crate::desk) async fn change_deadline(Posted(opened): Posted) -> Result<Response, PageError> {
+async fn change_deadline(Posted(opened): Posted) -> Result<Response, PageError> {
     let locale = opened.locale();
     let mut form = Form::<DeadlineChange>::new(&opened.context);
     let Some(DeadlineChange { until, confirm, deposit }) = opened.submitted(&mut form)? else {

@@ -74,8 +74,8 @@ struct ChoosePage {
 template!(ChoosePage, "desk/booking/choose-company.html");
 
 #[handler]
-pub(in crate::desk) async fn choose(opened: Opened) -> Result<Response, PageError> {
-    let Opened { context, fields, desk, reservation, .. } = &opened;
+pub(super) async fn choose(opened: Opened) -> Result<Response, PageError> {
+    let Opened { context, fields, desk, reservation } = &opened;
     let link = opened.link()?;
     let locale = context.locale;
     let own = reservation.billing.company.map(|_| reservation.folio.routing.company_pays());

@@ -6,8 +6,9 @@ use contracts::reservations::{
 };
 use domain::Money;
 use domain::input::PositiveAmount;
+use edge::post;
 use input::Input;
-use poem::{Response, handler};
+use poem::{Response, Route, handler};
 use serde::Serialize;
 
 use super::bill::Bill;
@@ -15,6 +16,14 @@ use super::postings::with_credit;
 use super::{Opened, StayNumber};
 use crate::kit::form::Choice;
 use crate::kit::{Form, FormView, PageContext, PageError, text};
+
+pub(super) fn add_to(routes: Route) -> Route {
+    routes
+        .at("/desk/:hotel/bookings/:reservation/folio/reverse", post(reverse))
+        .at("/desk/:hotel/bookings/:reservation/folio/split", post(split))
+        .at("/desk/:hotel/bookings/:reservation/folio/write-off", post(write_off))
+        .at("/desk/:hotel/bookings/:reservation/reinstate", post(reinstate))
+}
 
 #[derive(Clone, Input)]
 struct Split {
@@ -122,7 +131,7 @@ pub(super) fn reinstatement(opened: &Opened) -> Reinstatement {
 }
 
 #[handler]
-pub(in crate::desk) async fn write_off(opened: Opened) -> Result<Response, PageError> {
+async fn write_off(opened: Opened) -> Result<Response, PageError> {
     let tab = opened.tab()?;
     let mut form = Form::<WriteOffInput>::new(&opened.context);
     let mut done = None;
@@ -137,7 +146,7 @@ pub(in crate::desk) async fn write_off(opened: Opened) -> Result<Response, PageE
 }
 
 #[handler]
-pub(in crate::desk) async fn split(opened: Opened) -> Result<Response, PageError> {
+async fn split(opened: Opened) -> Result<Response, PageError> {
     let tab = opened.tab()?;
     let mut form = Form::<Split>::new(&opened.context);
     let mut after = None;
@@ -151,7 +160,7 @@ pub(in crate::desk) async fn split(opened: Opened) -> Result<Response, PageError
 }
 
 #[handler]
-pub(in crate::desk) async fn reverse(opened: Opened) -> Result<Response, PageError> {
+async fn reverse(opened: Opened) -> Result<Response, PageError> {
     let Reversal { line, why: ReasonInput { reason } } = opened.button()?;
     let back = opened.tab_href(opened.tab()?.payer);
     let request = ReverseLine { reservation: opened.reservation.id, line, reason, expect: None };
@@ -159,7 +168,7 @@ pub(in crate::desk) async fn reverse(opened: Opened) -> Result<Response, PageErr
 }
 
 #[handler]
-pub(in crate::desk) async fn reinstate(opened: Opened) -> Result<Response, PageError> {
+async fn reinstate(opened: Opened) -> Result<Response, PageError> {
     let reservation = opened.reservation.id;
     let reinstated = if let Some(stay) = opened.fields.one::<StayNumber, u16>("room") {
         opened.context.check_form(&opened.fields)?;

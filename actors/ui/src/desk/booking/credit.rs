@@ -41,7 +41,7 @@ pub(super) fn form(bill: &Bill<'_>, payment: &ReceivedPayment) -> Option<CreditM
 }
 
 #[handler]
-pub(in crate::desk) async fn send(opened: Opened) -> Result<Response, PageError> {
+pub(super) async fn send(opened: Opened) -> Result<Response, PageError> {
     let tab = opened.tab()?;
     let mut form = Form::<CreditMove>::new(&opened.context);
     let done = record(&opened, &mut form).await?;

@@ -34,7 +34,7 @@ fn leaving(reservation: &Reservation, named: Option<u16>) -> Vec<&Stay> {
 }
 
 #[handler]
-pub(in crate::desk) async fn show(opened: Opened) -> Result<Response, PageError> {
+pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
     let Opened { context, desk, reservation, .. } = &opened;
     let link = opened.link()?;
     if !is_early(&opened, link.stay) {

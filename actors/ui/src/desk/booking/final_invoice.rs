@@ -79,7 +79,7 @@ pub(in crate::desk) async fn issue(opened: &Opened, done: &str) -> Result<Respon
 
 /// The action of the task for a missing invoice. With `anyway`, staff has chosen to do without the address of one payer.
 #[handler]
-pub(in crate::desk) async fn issue_missing(Posted(opened): Posted) -> Result<Response, PageError> {
+pub(super) async fn issue_missing(Posted(opened): Posted) -> Result<Response, PageError> {
     if opened.fields.has("anyway") {
         let payer = opened.tab()?.payer;
         return issue_to(&opened, &[payer], &opened.tab_href(payer), None, true).await;

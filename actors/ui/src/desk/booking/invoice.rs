@@ -6,18 +6,28 @@ use contracts::reservations::{
 };
 use domain::InvoiceId;
 use domain::input::{Amount, PaymentDays};
+use edge::{get, get_and_post, post};
 use group::Failure;
 use input::Input;
 use language::Language;
-use poem::{Response, handler};
+use poem::{Response, Route, handler};
 use serde::Serialize;
 
 use super::bill::{self, Bill, Row, Ticked};
-use super::{Opened, Posted};
+use super::{Opened, Posted, final_invoice, printed_bill};
 use crate::desk::{companies, invoices, words};
 use crate::kit::form::{Choice, FormState};
 use crate::kit::{Form, FormView, PageError, template, text};
 use crate::parts::registration::countries;
+
+pub(super) fn add_to(routes: Route) -> Route {
+    routes
+        .at("/desk/:hotel/bookings/:reservation/invoice", get_and_post(show))
+        .at("/desk/:hotel/bookings/:reservation/credit-note", post(cancel))
+        .at("/desk/:hotel/bookings/:reservation/correction", post(correct))
+        .at("/desk/:hotel/bookings/:reservation/bill.pdf", get(printed_bill::show))
+        .at("/desk/:hotel/bookings/:reservation/missing-invoice", post(final_invoice::issue_missing))
+}
 
 #[derive(Clone, Input)]
 struct NewInvoice {
@@ -106,7 +116,7 @@ pub(super) fn list(bill: &Bill<'_>, issued: &[InvoiceStatus]) -> Invoices {
 }
 
 #[handler]
-pub(in crate::desk) async fn show(opened: Opened) -> Result<Response, PageError> {
+async fn show(opened: Opened) -> Result<Response, PageError> {
     let Opened { context, desk, reservation, .. } = &opened;
     let locale = context.locale;
     let bill = Bill::read(&opened).await?;
@@ -250,7 +260,7 @@ async fn issue(
 }
 
 #[handler]
-pub(in crate::desk) async fn cancel(opened: Opened) -> Result<Response, PageError> {
+async fn cancel(opened: Opened) -> Result<Response, PageError> {
     let InvoiceToCancel { action: invoice } = opened.button()?;
     let back = opened.tab_href(opened.tab()?.payer);
     let note = opened.call(IssueCreditNote { invoice, expect: None }).await;
@@ -271,7 +281,7 @@ fn report_credit_note(
 
 /// The action of the task for an outdated invoice: cancels a guest's, and leads to the new one.
 #[handler]
-pub(in crate::desk) async fn correct(Posted(opened): Posted) -> Result<Response, PageError> {
+async fn correct(Posted(opened): Posted) -> Result<Response, PageError> {
     let reservation = &opened.reservation;
     let Some(outdated) = reservation.outdated_invoices().into_iter().next() else {
         let Some(company) = reservation.company_with_outdated_invoice() else {

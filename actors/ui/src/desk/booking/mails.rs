@@ -7,9 +7,10 @@ use contracts::reservations::{
 };
 use domain::input::Email;
 use domain::{InvoiceId, StayMail};
+use edge::{get_and_post, post};
 use input::Input;
 use language::Language;
-use poem::{Response, handler};
+use poem::{Response, Route, handler};
 use protocol::Timestamp;
 use serde::Serialize;
 
@@ -18,6 +19,13 @@ use super::{Link, Opened, Posted};
 use crate::desk::words;
 use crate::kit::form::Choice;
 use crate::kit::{Form, FormView, PageContext, PageError, format, template, text};
+
+pub(super) fn add_to(routes: Route) -> Route {
+    routes
+        .at("/desk/:hotel/bookings/:reservation/message", get_and_post(write_message))
+        .at("/desk/:hotel/bookings/:reservation/language", post(change_language))
+        .at("/desk/:hotel/bookings/:reservation/keys", post(send_keys))
+}
 
 /// The tab.
 #[derive(Serialize)]
@@ -165,7 +173,7 @@ fn automatic(
 }
 
 #[handler]
-pub(in crate::desk) async fn send_keys(Posted(opened): Posted) -> Result<Response, PageError> {
+async fn send_keys(Posted(opened): Posted) -> Result<Response, PageError> {
     let sent = opened.call(SendKeys { reservation: opened.reservation.id, expect: None }).await;
     let email = words::email(&opened.reservation);
     opened.report_mail(sent.map(|()| text!(opened.locale(), "desk-mail-on-its-way", email = email)))
@@ -178,7 +186,7 @@ struct GuestLanguage {
 }
 
 #[handler]
-pub(in crate::desk) async fn change_language(Posted(opened): Posted) -> Result<Response, PageError> {
+async fn change_language(Posted(opened): Posted) -> Result<Response, PageError> {
     let GuestLanguage { language } = opened.button()?;
     let details = DetailsChange { language: Some(language), ..DetailsChange::default() };
     let command = UpdateReservation { details, ..UpdateReservation::new(opened.reservation.id) };
@@ -212,8 +220,8 @@ template!(MessagePage, "desk/booking/message.html");
 
 /// With the parameter `invoice`, that document is attached.
 #[handler]
-pub(in crate::desk) async fn write_message(opened: Opened) -> Result<Response, PageError> {
-    let Opened { context, fields, desk, reservation, .. } = &opened;
+async fn write_message(opened: Opened) -> Result<Response, PageError> {
+    let Opened { context, fields, desk, reservation } = &opened;
     let link = opened.link()?;
     let of_guest = guest_texts::locale(&reservation.booker.details.language);
     let invoice = fields.one::<InvoiceId, InvoiceId>("invoice");

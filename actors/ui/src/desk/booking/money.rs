@@ -4,9 +4,10 @@ use contracts::payments::{Dispute, HotelMethod, Payment, PaymentStatus, Refund, 
 use contracts::reservations::{FolioItem, Payer, RecordPayment, Reservation};
 use domain::input::{MethodCode, PositiveAmount};
 use domain::{Date, InvoiceId, Money};
+use edge::{get_and_post, post};
 use group::{Call, Failure};
 use input::Input;
-use poem::{Response, handler};
+use poem::{Response, Route, handler};
 use serde::Serialize;
 use use_cases::payments::{StartFailure, pay_at_hotel};
 
@@ -15,6 +16,15 @@ use super::{MinorUnits, Opened, Posted, credit, refunds, void};
 use crate::desk::methods::{self, method_name};
 use crate::kit::{Form, FormView, PageError, format, text};
 use crate::parts::card;
+
+pub(super) fn add_to(routes: Route) -> Route {
+    routes
+        .at("/desk/:hotel/bookings/:reservation/card", get_and_post(super::card::show))
+        .at("/desk/:hotel/bookings/:reservation/payments", post(take_payment))
+        .at("/desk/:hotel/bookings/:reservation/payments/method", post(void::send))
+        .at("/desk/:hotel/bookings/:reservation/payments/move", post(credit::send))
+        .at("/desk/:hotel/bookings/:reservation/payments/void", post(void::send))
+}
 
 #[derive(Clone, Input)]
 struct NewPayment {
@@ -222,7 +232,7 @@ fn payment_row(bill: &Bill<'_>, payment: &Payment) -> PaymentRow {
 
 /// Records a payment at the hotel.
 #[handler]
-pub(in crate::desk) async fn take_payment(Posted(opened): Posted) -> Result<Response, PageError> {
+async fn take_payment(Posted(opened): Posted) -> Result<Response, PageError> {
     let tab = opened.tab()?;
     let mut form = Form::<NewPayment>::new(&opened.context);
     let done = record(&opened, tab.payer, &mut form).await?;

@@ -98,7 +98,7 @@ fn shown(reservation: &Reservation) -> Entry {
 }
 
 #[handler]
-pub(in crate::desk) async fn edit(opened: Opened) -> Result<Response, PageError> {
+pub(super) async fn edit(opened: Opened) -> Result<Response, PageError> {
     let Opened { context, fields, reservation, .. } = &opened;
     let link = opened.link()?;
     let mut form = Form::<Entry>::showing(context, shown(reservation));

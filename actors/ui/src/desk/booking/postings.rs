@@ -7,8 +7,9 @@ use contracts::reservations::{
     Reservation, Routing, SetRouting, StayStatus, TaxWaiverInput,
 };
 use domain::input::Amount;
+use edge::post;
 use input::Input;
-use poem::{Response, handler};
+use poem::{Response, Route, handler};
 use serde::Serialize;
 
 use super::bill::{self, Bill, MayBeTicked, Ticked};
@@ -18,6 +19,13 @@ use crate::kit::{Form, FormView, PageContext, PageError, format, text};
 
 /// The most articles and extras that have a button. The form with a quantity has all of them.
 const BUTTONS_MAX: usize = 12;
+
+pub(super) fn add_to(routes: Route) -> Route {
+    routes
+        .at("/desk/:hotel/bookings/:reservation/folio/post/:kind", post(post_line))
+        .at("/desk/:hotel/bookings/:reservation/folio/move-lines", post(move_lines))
+        .at("/desk/:hotel/bookings/:reservation/folio/routing", post(set_routing))
+}
 
 #[derive(Clone, Input)]
 struct NewCharge {
@@ -226,7 +234,7 @@ fn external(bill: &Bill<'_>, kind: ExternalAmount) -> Option<ExternalForm> {
 
 /// A line from the booker's tab follows the routing. On another tab it is that payer's.
 #[handler]
-pub(in crate::desk) async fn post_line(opened: Opened) -> Result<Response, PageError> {
+async fn post_line(opened: Opened) -> Result<Response, PageError> {
     let context = &opened.context;
     let tab = opened.tab()?;
     let kind = context.param::<String>("kind")?;
@@ -271,7 +279,7 @@ pub(in crate::desk) async fn post_line(opened: Opened) -> Result<Response, PageE
 }
 
 #[handler]
-pub(in crate::desk) async fn move_lines(opened: Opened) -> Result<Response, PageError> {
+async fn move_lines(opened: Opened) -> Result<Response, PageError> {
     let back = opened.tab_href(opened.tab()?.payer);
     let Some(LinesToMove { lines, to }) = opened.submitted(&mut Form::new(&opened.context))? else {
         return Ok(opened.redirect_with(&back, "failed", text!(opened.locale(), "desk-bill-tick-lines")));
@@ -283,7 +291,7 @@ pub(in crate::desk) async fn move_lines(opened: Opened) -> Result<Response, Page
 }
 
 #[handler]
-pub(in crate::desk) async fn set_routing(opened: Opened) -> Result<Response, PageError> {
+async fn set_routing(opened: Opened) -> Result<Response, PageError> {
     let NewRouting { rooms, others, moves_lines } = opened.button()?;
     let routing = Routing { rooms, others };
     let request = SetRouting { reservation: opened.reservation.id, routing, moves_lines, expect: None };

@@ -125,7 +125,7 @@ pub(super) fn obstacle(context: &PageContext, refusal: &Refusal) -> String {
 }
 
 #[handler]
-pub(in crate::desk) async fn show(opened: Opened) -> Result<Response, PageError> {
+pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
     let Opened { context, desk, reservation, .. } = &opened;
     let link = opened.link()?;
     let own = opened.stay(&link)?.filter(|_| reservation.stays.len() > 1);

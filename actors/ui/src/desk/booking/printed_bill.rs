@@ -7,7 +7,7 @@ use super::Opened;
 use crate::kit::{PageError, download};
 
 #[handler]
-pub(in crate::desk) async fn show(opened: Opened) -> Result<Response, PageError> {
+pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
     let Opened { context, desk, reservation, .. } = &opened;
     if !reservation.was_confirmed() {
         return Err(PageError::NotFound);

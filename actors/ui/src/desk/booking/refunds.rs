@@ -5,8 +5,9 @@ use contracts::payments::{HotelMethod, Payment, RequestRefund, SettleRefund};
 use contracts::reservations::{ExplainRefund, Reason, ReceivedPayment, RefundExplain};
 use domain::input::{MethodCode, PositiveAmount};
 use domain::{PaymentId, RefundId};
+use edge::post;
 use input::Input;
-use poem::{Response, handler};
+use poem::{Response, Route, handler};
 use serde::Serialize;
 use use_cases::payments::{RefundChoice, RefundFailure};
 
@@ -14,6 +15,13 @@ use super::Opened;
 use super::bill::{Bill, MayBeTicked, Tab, numbers};
 use crate::desk::methods::{self, method_name};
 use crate::kit::{Form, FormView, PageError, text};
+
+pub(super) fn add_to(routes: Route) -> Route {
+    routes
+        .at("/desk/:hotel/bookings/:reservation/refunds", post(give_refund))
+        .at("/desk/:hotel/bookings/:reservation/refunds/explain", post(explain))
+        .at("/desk/:hotel/bookings/:reservation/refunds/settle", post(settle))
+}
 
 #[derive(Clone, Input)]
 struct NewRefund {
@@ -111,7 +119,7 @@ pub(super) fn unexplained(bill: &Bill<'_>, payment: &ReceivedPayment) -> Option<
 
 /// Refunds a part or all of a payment.
 #[handler]
-pub(in crate::desk) async fn give_refund(opened: Opened) -> Result<Response, PageError> {
+async fn give_refund(opened: Opened) -> Result<Response, PageError> {
     let context = &opened.context;
     let tab = opened.tab()?;
     let mut form = Form::<NewRefund>::new(context);
@@ -155,7 +163,7 @@ fn payout_of(
 }
 
 #[handler]
-pub(in crate::desk) async fn explain(opened: Opened) -> Result<Response, PageError> {
+async fn explain(opened: Opened) -> Result<Response, PageError> {
     let tab = opened.tab()?;
     let mut form = Form::<RefundExplain>::new(&opened.context);
     let Some(RefundExplain { payment_id: payment, beyond_credit, why }) = opened.submitted(&mut form)? else {
@@ -169,7 +177,7 @@ pub(in crate::desk) async fn explain(opened: Opened) -> Result<Response, PageErr
 
 /// Staff has paid out a refund that the bank could not make.
 #[handler]
-pub(in crate::desk) async fn settle(opened: Opened) -> Result<Response, PageError> {
+async fn settle(opened: Opened) -> Result<Response, PageError> {
     let Settlement { payment, refund, payment_method, mut note } = opened.button()?;
     let context = &opened.context;
     let tab = opened.tab()?;

@@ -41,8 +41,8 @@ struct Paper {
 }
 
 #[handler]
-pub(in crate::desk) async fn show(opened: Opened) -> Result<Response, PageError> {
-    let Opened { context, fields, desk, reservation, .. } = &opened;
+pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
+    let Opened { context, fields, desk, reservation } = &opened;
     let link = opened.link()?;
     let settings = desk.hotel.guest_register;
     let locale = context.locale;

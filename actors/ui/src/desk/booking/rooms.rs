@@ -132,7 +132,7 @@ struct RoomGuestPage<'a> {
 template!(RoomGuestPage<'_>, "desk/booking/name.html");
 
 #[handler]
-pub(in crate::desk) async fn name_guest(opened: Opened) -> Result<Response, PageError> {
+pub(super) async fn name_guest(opened: Opened) -> Result<Response, PageError> {
     let Opened { context, reservation, .. } = &opened;
     let link = opened.link()?;
     let stay = opened.stay(&link)?.ok_or(PageError::NotFound)?;

@@ -8,14 +8,15 @@ use contracts::reservations::{
 };
 use domain::input::Amount;
 use domain::{Date, RatePlanId, RoomId, RoomTypeId, StayDates};
+use edge::{get, get_and_post};
 use futures::future::join_all;
 use group::Failure;
 use input::{Input, Int, Lines, Text};
-use poem::{Response, handler};
+use poem::{Response, Route, handler};
 use serde::{Deserialize, Serialize};
 
 use super::price::{self, Cost};
-use super::{Link, Opened};
+use super::{Link, Opened, cancel, departure, moves, rooms};
 use crate::desk::words::{self, read_ages};
 use crate::kit::form::FormState;
 use crate::kit::{Fields, Form, FormView, PageError, format, template, text};
@@ -24,6 +25,17 @@ use crate::parts::extras::{self, ExtraField};
 /// An offer, its request, the version of the reservation for which it was priced, and how.
 type Sealed = (Quote, GetOffers, u32, Pricing);
 const SEALED: token::Packed<Sealed> = token::Packed::named("desk-change");
+
+pub(super) fn add_to(routes: Route) -> Route {
+    routes
+        .at("/desk/:hotel/bookings/:reservation/change", get_and_post(change_stay))
+        .at("/desk/:hotel/bookings/:reservation/move", get_and_post(moves::show))
+        .at("/desk/:hotel/bookings/:reservation/cancel", get_and_post(cancel::show))
+        .at("/desk/:hotel/bookings/:reservation/departure", get(departure::show))
+        .at("/desk/:hotel/bookings/:reservation/rooms/name", get_and_post(rooms::name_guest))
+        .at("/desk/:hotel/bookings/:reservation/rooms/add", get_and_post(add_room))
+        .at("/desk/:hotel/bookings/:reservation/price", get_and_post(price::show))
+}
 
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
 enum Pricing {
@@ -103,17 +115,17 @@ struct OfferRow {
 }
 
 #[handler]
-pub(in crate::desk) async fn change_stay(opened: Opened) -> Result<Response, PageError> {
+async fn change_stay(opened: Opened) -> Result<Response, PageError> {
     page(&opened, false).await
 }
 
 #[handler]
-pub(in crate::desk) async fn add_room(opened: Opened) -> Result<Response, PageError> {
+async fn add_room(opened: Opened) -> Result<Response, PageError> {
     page(&opened, true).await
 }
 
 async fn page(opened: &Opened, adds: bool) -> Result<Response, PageError> {
-    let Opened { context, desk, reservation, .. } = opened;
+    let Opened { context, fields, desk, reservation } = opened;
     let link = opened.link()?;
     let own = opened.stay(&link)?.filter(|_| reservation.stays.len() > 1);
     let locale = context.locale;

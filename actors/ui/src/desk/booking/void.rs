@@ -118,7 +118,7 @@ async fn next_count(bill: &Bill<'_>, voided: &Payment) -> Option<CashEntry> {
 }
 
 #[handler]
-pub(in crate::desk) async fn send(opened: Opened) -> Result<Response, PageError> {
+pub(super) async fn send(opened: Opened) -> Result<Response, PageError> {
     let context = &opened.context;
     let tab = opened.tab()?;
     let mut form = Form::<Void>::new(context);
