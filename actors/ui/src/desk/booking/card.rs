@@ -52,16 +52,16 @@ pub(super) fn payable(reservation: &Reservation) -> Option<Money> {
 pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
     let Opened { context, reservation, .. } = &opened;
     let href = opened.href();
-    let Some(due) = payable(reservation).filter(|_| context.site.has_bank()) else {
-        return Ok(opened.redirect(&href));
-    };
-    if context.is_posted() {
-        let entry = opened.button()?;
-        return Ok(match charge(&opened, due, &entry).await? {
-            Ok(done) => opened.redirect_with(&href, "", done),
+    if context.is_posted() && context.site.has_bank() {
+        return Ok(match charge(&opened, &opened.button()?).await? {
+            Ok(done) => opened.back("", done),
+            Err(_) if payable(reservation).is_none() => opened.redirect(&href),
             Err(why) => opened.redirect_with(&format!("{href}/card"), "failed", why),
         });
     }
+    let Some(due) = payable(reservation).filter(|_| context.site.has_bank()) else {
+        return Ok(opened.redirect(&href));
+    };
     let bank = card::form(context, reservation.hotel).await;
     let page = CardPage {
         href,
@@ -79,42 +79,43 @@ pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
 }
 
 /// The inner error says why the card was not charged.
-async fn charge(
-    opened: &Opened,
-    amount: Money,
-    entry: &CardEntry,
-) -> Result<Result<String, String>, PageError> {
-    let context = &opened.context;
+async fn charge(opened: &Opened, entry: &CardEntry) -> Result<Result<String, String>, PageError> {
+    let Opened { context, desk, reservation, .. } = opened;
     let locale = context.locale;
-    let call = &opened.desk.call;
-    let reservation = opened.reservation.id;
-    if entry.expected != amount.amount.to_string() {
-        return Ok(Err(text!(context.locale, "desk-amount-conflict")));
-    }
+    let conflict = || Ok(Err(text!(locale, "desk-amount-conflict")));
+    let Ok(shown) = entry.expected.parse() else { return conflict() };
+    let is_due = payable(reservation).is_some_and(|due| due.amount == shown);
     let token = match card::token(locale, &entry.payment_method) {
         Ok(token) => token,
-        Err(why) => return Ok(Err(why)),
+        Err(why) if is_due => return Ok(Err(why)),
+        Err(_) => return conflict(),
     };
-    let href = contracts::reservations::booking_path(reservation);
-    let payment =
-        match card::start(context, call, &href, Due { reservation, amount }, token, &entry.once).await? {
-            Attempt::Started(Some(payment)) => payment,
-            Attempt::Started(None) => return Ok(Ok(text!(locale, "desk-slow-answer"))),
-            Attempt::AmountChanged => return Ok(Err(text!(locale, "desk-amount-conflict"))),
-            Attempt::OtherOpen => return Ok(Err(text!(locale, "refused-payment-open"))),
-            Attempt::BadCard => return Ok(Err(text!(locale, "pay-bad-card"))),
-            Attempt::TooLate => return Ok(Err(text!(context.locale, "desk-nothing-due"))),
-            Attempt::TooManyCards(_) => {
-                return Ok(Err(text!(context.locale, "desk-too-many-cards")));
-            }
-        };
+    let href = contracts::reservations::booking_path(reservation.id);
+    let start = |amount| {
+        let due = Due { reservation: reservation.id, amount: Money::new(amount, reservation.currency) };
+        card::start(context, &desk.call, &href, due, token, &entry.once)
+    };
+    // This form's own first post may have changed the amount that is due, which only its key tells. So a command with an amount that is
+    // always refused tests the key. If the key is in use, the real command can only get the first reply.
+    if !is_due && !matches!(start(-1).await?, Attempt::Started(None)) {
+        return conflict();
+    }
+    let payment = match start(shown).await? {
+        Attempt::Started(Some(payment)) => payment,
+        Attempt::Started(None) => return Ok(Ok(text!(locale, "desk-slow-answer"))),
+        Attempt::AmountChanged => return conflict(),
+        Attempt::OtherOpen => return Ok(Err(text!(locale, "refused-payment-open"))),
+        Attempt::BadCard => return Ok(Err(text!(locale, "pay-bad-card"))),
+        Attempt::TooLate => return Ok(Err(text!(locale, "desk-nothing-due"))),
+        Attempt::TooManyCards(_) => return Ok(Err(text!(locale, "desk-too-many-cards"))),
+    };
     Ok(match (payment.status, &payment.failure) {
         (_, Some(failure)) => Err(text!(locale, card::failure_text(&failure.code).0)),
         (PaymentStatus::RequiresAction, _) => {
-            card::abandon(context, call, reservation).await?;
+            card::abandon(context, &desk.call, reservation.id).await?;
             Err(text!(context.locale, "desk-card-needs-authentication"))
         }
         (PaymentStatus::Processing, _) => Ok(text!(context.locale, "desk-slow-answer")),
-        _ => Ok(text!(context.locale, "desk-payment-recorded", amount = money(locale, amount))),
+        _ => Ok(text!(context.locale, "desk-payment-recorded", amount = opened.price(shown))),
     })
 }

@@ -283,14 +283,20 @@ fn report_credit_note(
 #[handler]
 async fn correct(Posted(opened): Posted) -> Result<Response, PageError> {
     let reservation = &opened.reservation;
-    let Some(outdated) = reservation.outdated_invoices().into_iter().next() else {
-        let Some(company) = reservation.company_with_outdated_invoice() else {
-            return Ok(opened.redirect(&opened.href()));
-        };
+    let outdated = reservation.outdated_invoices().into_iter().next();
+    if outdated.is_none()
+        && let Some(company) = reservation.company_with_outdated_invoice()
+    {
         // It may have many other bookings, so staff chooses between a credit note and a deduction.
         let why = text!(opened.locale(), "desk-company-invoice-outdated");
         return Ok(opened.redirect_with(&companies::href(&opened.desk, company), "heed", why));
+    }
+    // After the first post, the invoice that has changed last is cancelled. Cancelling it again returns the same credit note.
+    let latest = reservation.billing.invoices.iter().max_by_key(|one| one.updated_at);
+    let Some(invoiced) = outdated.or(latest.filter(|one| one.credit_note.is_some())) else {
+        return Ok(opened.redirect(&opened.href()));
     };
-    let note = opened.call(IssueCreditNote { invoice: outdated.invoice.id, expect: None }).await;
-    report_credit_note(&opened, note, &href(&opened, reservation.payer_of_invoice(outdated)))
+    let note = opened.call(IssueCreditNote { invoice: invoiced.invoice.id, expect: None }).await;
+    let payer = note.as_ref().map_or_else(|_| reservation.payer_of_invoice(invoiced), |note| note.payer);
+    report_credit_note(&opened, note, &href(&opened, payer))
 }
