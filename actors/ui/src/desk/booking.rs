@@ -32,7 +32,8 @@ pub(super) use opened::{Opened, Posted};
 
 use contracts::channels::{ChannelPayment, ChannelTouristTax};
 use contracts::payments::ListReservationPayments;
-use contracts::reservations::{BookingNumber, Payer, Reservation, Source, Status, Stay};
+use contracts::reservations::{BookingNumber, Payer, Reservation, Source, Status, Stay, booking_path};
+use domain::{Currency, Date};
 use edge::{get, get_and_post};
 use input::Int;
 use poem::{Response, Route, handler};
@@ -75,21 +76,26 @@ pub(super) fn add_to(routes: Route) -> Route {
 #[derive(Serialize)]
 struct BookingPage<'a> {
     href: String,
+    /// The address below which its files are.
+    files: String,
+    currency: Currency,
+    zone: &'a str,
+    authors: &'a history::Names,
     head: Head,
     /// The name and the page of its block.
     of_block: Option<(String, String)>,
     next: next::NextActions,
     reinstate: corrections::Reinstatement,
     invoice_notes: final_invoice::InvoiceNotes,
-    rooms: Vec<rooms::RoomRow>,
+    rooms: Vec<rooms::RoomRow<'a>>,
     requests: Option<&'a str>,
     /// Who collects the price and the tourist tax, if that is not the guest at the desk, and a cancellation that the portal lacks.
     portal_notes: Vec<String>,
     missing: Option<super::closures::MissingDetails>,
     details: Details<'a>,
-    history: history::History,
-    mails: mails::Mails,
-    bill: bill::BillView,
+    history: history::History<'a>,
+    mails: mails::Mails<'a>,
+    bill: bill::BillView<'a>,
     terms: collection::TermsView,
     guest: guest::GuestView,
     company: company::CompanyView,
@@ -100,16 +106,18 @@ template!(BookingPage<'_>, "desk/booking.html");
 #[derive(Serialize)]
 struct Head {
     status: (String, &'static str),
-    dates: String,
+    arrival: Date,
+    departure: Date,
+    /// `None` for a day use.
+    nights: Option<i32>,
     party: String,
     number: String,
-    /// With the number at its portal.
     source: String,
-    /// The label of the link that sets the portal.
-    set_portal: Option<String>,
-    balance_label: String,
-    balance: String,
-    is_settled: bool,
+    portal_number: Option<String>,
+    /// The key of the label of the link that sets the portal.
+    set_portal: Option<&'static str>,
+    balance_label: &'static str,
+    balance: i64,
     can_change: bool,
     can_change_stay: bool,
     can_change_price: bool,
@@ -151,6 +159,10 @@ async fn show(opened: Opened) -> Result<Response, PageError> {
     let actions = next::Actions { opened: &opened, doors: &bill.doors };
     let page = BookingPage {
         href: opened.href(),
+        files: booking_path(reservation.id),
+        currency: reservation.currency,
+        zone: &reservation.time_zone,
+        authors: &bill.names,
         head: head(&opened),
         of_block: super::blocks::link(context, desk, reservation).await?,
         next: actions.of_booking(fields.has("done").then_some(opened.link()?.stay)),
@@ -158,11 +170,11 @@ async fn show(opened: Opened) -> Result<Response, PageError> {
         invoice_notes: final_invoice::notes(&opened).await?,
         rooms: rooms::rows(&actions),
         requests: reservation.booker.requests.as_deref(),
-        portal_notes: portal_notes(context.locale, reservation),
+        portal_notes: portal_notes(&opened),
         missing: super::closures::missing(reservation).filter(|_| opened.can_change()),
         details: details(&opened),
         history: history::view(&bill),
-        mails: mails::view(&bill, payments.as_deref().unwrap_or_default()),
+        mails: mails::view(&opened, payments.as_deref().unwrap_or_default()),
         bill: bill::view(&bill, payments.as_deref(), &issued).await,
         terms: collection::view(&opened),
         guest: guest?,
@@ -176,19 +188,11 @@ fn head(opened: &Opened) -> Head {
     let Opened { context, desk, reservation, .. } = opened;
     let locale = context.locale;
     let status = reservation.status();
-    let check_in = reservation.dates().check_in();
-    let (label, balance) = match (reservation.due_from_guest(), reservation.owed_to_guest()) {
+    let (arrival, departure) = (reservation.dates().check_in(), reservation.departure());
+    let (balance_label, balance) = match (reservation.due_from_guest(), reservation.owed_to_guest()) {
         (0, 0) => ("desk-balance", 0),
         (0, owed) => ("desk-owed-to-guest", owed),
         (due, _) => ("desk-balance-due", due),
-    };
-    let from = format::day(locale, check_in);
-    let to = format::day(locale, reservation.departure());
-    let dates = if reservation.terms.is_day_use {
-        text!(locale, "desk-day-use-date", arrive = from)
-    } else {
-        let nights = text!(locale, "nights", nights = reservation.departure().0 - check_in.0);
-        text!(locale, "desk-date-range-with-nights", from = from, to = to, nights = nights)
     };
     let can_change_stay = opened.can_change() && !reservation.terms.is_day_use;
     let booked_on = format::business_date(&desk.hotel, reservation.created_at());
@@ -197,25 +201,23 @@ fn head(opened: &Opened) -> Head {
             .late_entry_cancellable_until(booked_on)
             .is_some_and(|until| context.hotel_now <= until);
     let source = &reservation.origin.source;
-    let is_named = words::portal_of(source).is_some();
-    let at_portal = portal::number(source).filter(|_| is_named);
-    let may_set_portal = reservation.may_set_portal() && opened.can_bill();
+    let at_portal = words::portal_of(source).and(portal::number(source));
     let set_portal = if at_portal.is_some() { "desk-portal-correct" } else { "desk-portal-enter" };
     Head {
-        source: format!("{} {}", words::source(locale, source), at_portal.unwrap_or(""))
-            .trim_end()
-            .to_owned(),
-        set_portal: may_set_portal.then(|| text!(locale, set_portal)),
+        source: words::source(locale, source),
+        portal_number: at_portal.map(str::to_owned),
+        set_portal: (reservation.may_set_portal() && opened.can_bill()).then_some(set_portal),
         status: words::status_of(locale, reservation),
-        dates,
+        arrival,
+        departure,
+        nights: (!reservation.terms.is_day_use).then_some(departure.0 - arrival.0),
         party: text!(locale, "party", guests = reservation.guests(), rooms = reservation.rooms()),
         number: BookingNumber::from(reservation.id).to_string(),
-        balance_label: text!(locale, label),
-        balance: format::amount(locale, balance, reservation.currency),
-        is_settled: balance == 0,
+        balance_label,
+        balance,
         can_change: opened.can_change(),
         can_change_stay,
-        can_change_price: can_change_stay && desk.today < reservation.departure(),
+        can_change_price: can_change_stay && desk.today < departure,
         can_add: can_change_stay && status != Status::Held,
         can_leave_early: departure::is_early(opened, None),
         can_cancel: status == Status::Held || (status == Status::Confirmed && is_cancellable),
@@ -254,7 +256,8 @@ fn details<'a>(Opened { context, desk, reservation, .. }: &'a Opened) -> Details
     }
 }
 
-fn portal_notes(locale: Locale, reservation: &Reservation) -> Vec<String> {
+fn portal_notes(opened: &Opened) -> Vec<String> {
+    let (locale, reservation) = (opened.locale(), &opened.reservation);
     let Some(portal) = &reservation.origin.portal else { return Vec::new() };
     let is_still_sold = |stay: &Stay| portal.stays.iter().any(|sold| sold.number == stay.number);
     let notes = [
@@ -266,9 +269,8 @@ fn portal_notes(locale: Locale, reservation: &Reservation) -> Vec<String> {
         notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| text!(locale, note)).collect();
     let due = reservation.due_from_virtual_card();
     if due > 0 {
-        let amount = format::amount(locale, due, reservation.currency);
         let day = format::day(locale, reservation.virtual_card_from());
-        notes.push(text!(locale, "desk-virtual-card-due", amount = amount, day = day));
+        notes.push(text!(locale, "desk-virtual-card-due", amount = opened.price(due), day = day));
     }
     for charge in &portal.included {
         let amount = format::money(locale, charge.amount);

@@ -13,17 +13,17 @@ use serde::Serialize;
 use super::chart_cells::{Cell, Lane, closed, lane, out_of_order, stay};
 use super::frame::{Desk, Section, staff};
 use super::words;
-use crate::kit::{Fields, PageContext, PageError, format, template, text};
+use crate::kit::{Fields, PageContext, PageError, template, text};
 
 /// The numbers of nights to choose from.
 const WIDTHS: [i32; 3] = [7, 14, 31];
 
 #[derive(Serialize)]
 struct ChartPage<'a> {
-    from: String,
+    from: Date,
     /// The first nights of the charts a week before and after.
-    before: String,
-    after: String,
+    before: Date,
+    after: Date,
     period: String,
     days: i32,
     widths: [i32; 3],
@@ -49,9 +49,8 @@ template!(ChartRows<'_>, "desk/chart-changes.html");
 
 #[derive(Serialize)]
 struct Day {
-    weekday: String,
+    date: Date,
     day: i8,
-    text: String,
     /// A CSS class.
     kind: &'static str,
 }
@@ -100,9 +99,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let today = changes.today;
     let read = Read::of(&context, &desk, &changes, nights).await?;
     let day = |date: Date| Day {
-        weekday: format::weekday(context.locale, date),
+        date,
         day: date.civil().day(),
-        text: format::day(context.locale, date),
         kind: match date.weekday0() {
             _ if date == today => "today",
             5.. => "weekend",
@@ -110,9 +108,9 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         },
     };
     let page = ChartPage {
-        from: from.to_string(),
-        before: from.plus_days(-7).to_string(),
-        after: from.plus_days(7).to_string(),
+        from,
+        before: from.plus_days(-7),
+        after: from.plus_days(7),
         period: words::nights(&context, nights),
         days,
         widths: WIDTHS,

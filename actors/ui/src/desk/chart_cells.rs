@@ -1,7 +1,7 @@
 //! The cells of the tape chart: stays, closures and periods out of order.
 
 use contracts::reservations::{Bar, Closure, Nights, Outage, StayStatus};
-use domain::StayDates;
+use domain::{Date, StayDates};
 use serde::Serialize;
 
 use super::words;
@@ -34,8 +34,8 @@ pub(super) struct Cell {
 #[derive(Serialize)]
 struct ClosureLink {
     feed: String,
-    from: String,
-    to: String,
+    from: Date,
+    to: Date,
     /// Whether they are all its nights. Otherwise staff has to choose.
     is_whole: bool,
 }
@@ -108,12 +108,7 @@ pub(super) fn closed(context: &PageContext, closure: &Closure, listed: &[Closure
         kind: if overlaps { "closure overlaps" } else { "closure" }.to_owned(),
         text: channel.clone(),
         about: text!(context.locale, about, nights = words::nights(context, nights)),
-        closure: Some(ClosureLink {
-            feed: feed.to_string(),
-            from: from.to_string(),
-            to: to.to_string(),
-            is_whole,
-        }),
+        closure: Some(ClosureLink { feed: feed.to_string(), from, to, is_whole }),
         ..Cell::default()
     }
 }

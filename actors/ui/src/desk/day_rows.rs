@@ -11,14 +11,18 @@ use super::{actions, words};
 use crate::kit::format::{self, amount, business_date};
 use crate::kit::{PageContext, text};
 
+/// A task, with the id, the title and the hint of its list.
+pub(super) type TaskKind = (AuditTask, &'static str, &'static str, &'static str);
+
 /// The variable `list` of `desk/day-list.html`.
 #[derive(Default, Serialize)]
 pub(super) struct StayList {
     pub id: &'static str,
-    pub title: String,
-    pub hint: Option<String>,
+    /// This and the next two are keys of messages.
+    pub title: &'static str,
+    pub hint: Option<&'static str>,
     /// Without this text, an empty list is left out.
-    pub empty: Option<String>,
+    pub empty: Option<&'static str>,
     pub count: usize,
     /// The number of entries that are shown, if there are more.
     pub cut_to: Option<usize>,
@@ -79,29 +83,32 @@ pub(super) struct Lists<'a> {
 }
 
 impl Lists<'_> {
-    /// `title` is the key of a message.
-    pub fn of_stays(&self, id: &'static str, title: &str, stays: Vec<&ListedStay>) -> StayList {
-        let title = text!(self.context.locale, title);
-        StayList { id, title, count: stays.len(), rows: self.rows(stays, true, None), ..StayList::default() }
-    }
-
-    /// The tasks of one kind. `title` and `hint` are keys of messages.
-    pub fn of_tasks(
+    pub fn of_stays(
         &self,
         id: &'static str,
-        day: &Day,
-        kind: AuditTask,
-        title: &str,
-        hint: &str,
+        title: &'static str,
+        empty: Option<&'static str>,
+        stays: Vec<&ListedStay>,
     ) -> StayList {
+        StayList {
+            id,
+            title,
+            empty,
+            count: stays.len(),
+            rows: self.rows(stays, true, None),
+            ..StayList::default()
+        }
+    }
+
+    /// The tasks of one kind.
+    pub fn of_tasks(&self, day: &Day, (kind, id, title, hint): TaskKind) -> StayList {
         let tasks = || day.audit.tasks.iter().filter(|(task, ..)| *task == kind);
         let stays = day.task_stays.iter().filter(|(task, _)| *task == kind).map(|(_, stay)| stay);
         let count = tasks().count();
-        let locale = self.context.locale;
         StayList {
             id,
-            title: text!(locale, title),
-            hint: Some(text!(locale, hint)),
+            title,
+            hint: Some(hint),
             empty: None,
             count,
             cut_to: (count > TASKS_LISTED_MAX).then_some(TASKS_LISTED_MAX),

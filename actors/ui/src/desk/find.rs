@@ -11,7 +11,7 @@ use serde::Serialize;
 
 use super::frame::{Desk, Section};
 use super::guests::rows::{BookingRow, GuestRow};
-use crate::kit::{Fields, Form, PageContext, PageError, escape, format, template, text};
+use crate::kit::{Fields, Form, PageContext, PageError, escape, template, text};
 
 /// The guests on a page.
 const FOUND_MAX: u32 = 30;
@@ -42,10 +42,8 @@ template!(FindPage, "desk/find.html");
 struct RegisteredRow {
     id: String,
     href: String,
-    name: String,
-    born_on: Option<String>,
     number: String,
-    arrival: String,
+    person: FoundPerson,
 }
 
 #[handler]
@@ -95,10 +93,8 @@ pub(super) async fn find(mut context: PageContext, fields: Fields) -> Result<Res
     let person = |person: FoundPerson| RegisteredRow {
         id: person.id.to_string(),
         href: desk.href(&format!("/bookings/{}", person.reservation)),
-        name: person.name,
-        born_on: person.born_on.map(|date| date.to_string()),
         number: BookingNumber::from(person.reservation).to_string(),
-        arrival: format::day(locale, person.check_in),
+        person,
     };
     let page = FindPage {
         has_more_registered: registered.next.is_some(),

@@ -91,7 +91,7 @@ struct NewBookingPage<'a> {
     form: FormView,
     returning: returning::Returning,
     portal: PortalView,
-    first_day: String,
+    first_day: domain::Date,
     /// Whether the stay has begun before today.
     is_late: bool,
     /// Whether all nights are past. They need no free rooms, so the offers have no count.
@@ -240,7 +240,7 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
         form: form.view(),
         returning,
         portal: PortalView::new(&portal),
-        first_day: desk.today.plus_days(-LATE_ENTRY_DAYS).to_string(),
+        first_day: desk.today.plus_days(-LATE_ENTRY_DAYS),
         is_late: request.as_ref().is_some_and(|request| request.stay.check_in() < desk.today),
         is_over: request.as_ref().is_some_and(|request| request.stay.check_out() <= desk.today),
         extras: extras.collect(),

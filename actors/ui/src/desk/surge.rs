@@ -4,12 +4,13 @@ use contracts::reservations::{
     BookingNumber, GetNightAudit, Reservation, ReviewSurge, SURGE_REVIEW_MAX, SurgeReview,
 };
 use contracts::scope;
+use domain::{Date, Money};
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::frame::{Desk, Section};
 use super::{named_bookings, outcome, words};
-use crate::kit::{Fields, Form, PageContext, PageError, format, template, text};
+use crate::kit::{Fields, Form, PageContext, PageError, template, text};
 
 #[derive(Serialize)]
 struct SurgePage {
@@ -26,9 +27,10 @@ struct SurgeRow {
     number: String,
     /// Masked, which leaves the domain.
     email: String,
-    dates: String,
+    from: Date,
+    to: Date,
     rooms: String,
-    amount: String,
+    amount: Money,
 }
 
 #[handler]
@@ -37,23 +39,20 @@ pub(super) async fn show(mut context: PageContext) -> Result<Response, PageError
     let mut ids = context.find(&desk.call, GetNightAudit { hotel: desk.hotel.id }).await?.surge;
     let has_more = ids.len() > SURGE_REVIEW_MAX;
     ids.truncate(SURGE_REVIEW_MAX);
-    let found = named_bookings::read(&context, &desk, &ids).await;
-    let locale = context.locale;
-    let row = |one: &Reservation| {
-        let from = format::day(locale, one.dates().check_in());
-        let to = format::day(locale, one.dates().check_out());
-        SurgeRow {
-            id: one.id.to_string(),
-            name: one.booker.guest.name.clone(),
-            number: BookingNumber::from(one.id).to_string(),
-            email: one.booker.guest.email.clone().unwrap_or_default(),
-            dates: text!(locale, "desk-date-range", from = from, to = to),
-            rooms: words::rooms(one),
-            amount: format::amount(locale, one.booked_total(), one.currency),
-        }
+    let bookings = named_bookings::read(&context, &desk, &ids).await;
+    let row = |one: &Reservation| SurgeRow {
+        id: one.id.to_string(),
+        name: one.booker.guest.name.clone(),
+        number: BookingNumber::from(one.id).to_string(),
+        email: words::email(one).to_owned(),
+        from: one.dates().check_in(),
+        to: one.dates().check_out(),
+        rooms: words::rooms(one),
+        amount: Money::new(one.booked_total(), one.currency),
     };
-    let page = SurgePage { rows: ids.iter().filter_map(|id| found.get(id)).map(row).collect(), has_more };
-    desk.show(&mut context, Section::Other, &text!(locale, "desk-surge"), &page)
+    let page = SurgePage { rows: ids.iter().filter_map(|id| bookings.get(id)).map(row).collect(), has_more };
+    let title = text!(context.locale, "desk-surge");
+    desk.show(&mut context, Section::Other, &title, &page)
 }
 
 /// The form names all its rows as kept, so a booking that came after the page was shown stays in the surge.
@@ -64,11 +63,10 @@ pub(super) async fn decide(mut context: PageContext, fields: Fields) -> Result<R
         review.cancelled.clear();
     }
     let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
-    let done = if review.cancelled.is_empty() {
-        text!(context.locale, "desk-saved")
-    } else {
-        text!(context.locale, "desk-surge-cancelled")
-    };
+    let done = text!(
+        context.locale,
+        if review.cancelled.is_empty() { "desk-saved" } else { "desk-surge-cancelled" }
+    );
     let result = context.client().call(&desk.call, ReviewSurge { hotel: desk.hotel.id, review }).await;
     outcome::redirect(&mut context, result.map(|()| done), &desk.href(""))
 }

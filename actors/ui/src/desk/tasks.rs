@@ -6,23 +6,23 @@ use contracts::channels::{ConnectionState, GetConnection};
 use contracts::payments::{FindingDetails, GetHotelBank, ListHotelFindings};
 use contracts::reservations::{AuditTask, Day, NightAudit, Nights, Overbooking};
 use contracts::{HotelRole, scope};
-use domain::HotelId;
+use domain::{Date, HotelId};
 use group::{Call, Client, Failure};
 use serde::Serialize;
 use tokio::time::Instant;
 
 use super::closures::{self, FeedTasks};
-use super::day_rows::{Lists, StayList};
+use super::day_rows::{Lists, StayList, TaskKind};
 use super::findings::{self, ShownFinding};
 use super::lost_period::{self, Checklist};
 use super::words;
-use crate::kit::{PageError, format};
+use crate::kit::PageError;
 
 /// The longest wait for `payments` and `channels`. Guests can be checked in without them.
 const WAIT_MAX: Duration = Duration::from_secs(1);
 
-/// The tasks about bookings, the most urgent first, each with the id, the title and the hint of its list.
-pub(super) const KINDS: [(AuditTask, &str, &str, &str); 17] = [
+/// The tasks about bookings, the most urgent first.
+pub(super) const KINDS: [TaskKind; 17] = [
     (AuditTask::OverdueArrival, "overdue", "desk-overdue-arrivals", "desk-overdue-arrivals-hint"),
     (AuditTask::OverdueDeparture, "overstayed", "desk-overdue-departures", "desk-overdue-departures-hint"),
     (AuditTask::KeysWithheld, "keys", "desk-keys-withheld", "desk-keys-withheld-hint"),
@@ -103,9 +103,9 @@ pub(super) struct Tasks {
     has_failing_stripe: bool,
     has_failing_connection: bool,
     loss: Option<Checklist>,
-    untaxed_from: Option<String>,
-    /// A sentence for each room type that sells more rooms than it has numbered.
-    missing_doors: Vec<String>,
+    untaxed_from: Option<Date>,
+    /// Each room type that sells more rooms than it has numbered: its name, and the two numbers.
+    missing_doors: Vec<(String, u32, u32)>,
     /// The number of bookings in a surge.
     surge: usize,
     waiting_messages: u32,
@@ -123,7 +123,7 @@ struct OverbookedPeriod {
     room_type: String,
     rooms: u32,
     /// The first night of the tape chart that shows it.
-    from: String,
+    from: Date,
 }
 
 #[derive(Serialize)]
@@ -131,7 +131,7 @@ struct OpenFault {
     room: String,
     number: String,
     description: String,
-    reported: String,
+    reported: Date,
     is_out_of_order: bool,
 }
 
@@ -144,30 +144,23 @@ pub(super) async fn view(lists: &Lists<'_>, day: &Day, others: &OtherTasks) -> R
         Some(loss) => Some(lost_period::view(context, desk, loss).await),
         None => None,
     };
-    let of_kinds =
-        KINDS.into_iter().map(|(kind, id, title, hint)| lists.of_tasks(id, day, kind, title, hint));
+    let of_kinds = KINDS.into_iter().map(|kind| lists.of_tasks(day, kind));
     let missing_doors = |&(id, doors): &(domain::RoomTypeId, u32)| {
         let room_type = desk.hotel.room_types.iter().find(|one| one.id == id)?;
-        Some(crate::kit::text!(
-            context.locale,
-            "desk-missing-doors",
-            name = &room_type.name,
-            rooms = room_type.rooms,
-            doors = doors
-        ))
+        Some((room_type.name.clone(), room_type.rooms, doors))
     };
     let period = |(first, nights): (Overbooking, Nights)| OverbookedPeriod {
         nights: words::nights(context, nights),
         room_type: desk.room_type_name(first.room_type).to_owned(),
         rooms: first.rooms,
-        from: nights.from.plus_days(-3).to_string(),
+        from: nights.from.plus_days(-3),
     };
     let faults = lists.doors.rooms.iter().flat_map(|status| {
         status.room.faults.iter().map(move |fault| OpenFault {
             room: status.room.id.to_string(),
             number: status.room.number.clone(),
             description: fault.description.clone(),
-            reported: format::day(context.locale, fault.signature.date),
+            reported: fault.signature.date,
             is_out_of_order: status.room.outage_on(desk.today).is_some(),
         })
     });
@@ -176,7 +169,7 @@ pub(super) async fn view(lists: &Lists<'_>, day: &Day, others: &OtherTasks) -> R
         is_incomplete: others.is_incomplete,
         has_failing_stripe: others.has_failing_stripe,
         has_failing_connection: others.has_failing_connection,
-        untaxed_from: audit.untaxed_from.map(|night| format::day(context.locale, night)),
+        untaxed_from: audit.untaxed_from,
         missing_doors: audit.missing_doors.iter().filter_map(missing_doors).collect(),
         loss,
         surge: audit.surge.len(),

@@ -70,7 +70,8 @@ struct ShownDate {
 
 #[derive(Serialize)]
 struct Sum {
-    label: String,
+    /// The key of a message.
+    label: &'static str,
     number: usize,
     of: Option<usize>,
     href: &'static str,
@@ -84,7 +85,7 @@ struct FreeRooms {
 
 #[derive(Serialize)]
 struct FreeDay {
-    weekday: String,
+    date: Date,
     day: i8,
     weekend: bool,
 }
@@ -158,7 +159,6 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
 
 /// The figures and the lists of a date.
 fn sections(lists: &Lists<'_>, day: &Day, date: Date) -> ([Sum; 3], Vec<StayList>) {
-    let locale = lists.context.locale;
     let is_today = date == lists.desk.today;
     let stays = |wanted: DayList| {
         day.lists.iter().filter(move |(list, _)| *list == wanted).flat_map(|(_, stays)| stays)
@@ -175,31 +175,30 @@ fn sections(lists: &Lists<'_>, day: &Day, date: Date) -> ([Sum; 3], Vec<StayList
         day.audit.tasks.iter().filter(|task| is_today && task.0 == AuditTask::OverdueDeparture).count();
     let sums = [
         Sum {
-            label: text!(locale, "desk-still-to-arrive"),
+            label: "desk-still-to-arrive",
             number: arrivals.iter().filter(|stay| is_awaited(stay)).count(),
             of: Some(arrivals.len()),
             href: "#arrivals",
         },
         Sum {
-            label: text!(locale, "desk-still-to-depart"),
+            label: "desk-still-to-depart",
             number: late
                 + departures.iter().filter(|stay| stay.occupant.status != StayStatus::Departed).count(),
             of: Some(late + departures.len()),
             href: "#departures",
         },
         Sum {
-            label: text!(locale, "desk-guests-tonight"),
+            label: "desk-guests-tonight",
             number: stays(DayList::Overnight).map(|stay| stay.guests as usize).sum(),
             of: None,
             href: "#in-house",
         },
     ];
-    let or_else = |list: StayList, empty: &str| StayList { empty: Some(text!(locale, empty)), ..list };
     let mut all = vec![
-        or_else(lists.of_stays("arrivals", "desk-arrivals", arrivals), "desk-no-arrivals-on-day"),
-        or_else(lists.of_stays("departures", "desk-departures", departures), "desk-no-departures-on-day"),
-        or_else(lists.of_stays("in-house", "desk-staying-on", staying), "desk-no-stayovers"),
-        lists.of_stays("no-shows", "desk-no-shows-recorded-today", stays(DayList::NoShows).collect()),
+        lists.of_stays("arrivals", "desk-arrivals", Some("desk-no-arrivals-on-day"), arrivals),
+        lists.of_stays("departures", "desk-departures", Some("desk-no-departures-on-day"), departures),
+        lists.of_stays("in-house", "desk-staying-on", Some("desk-no-stayovers"), staying),
+        lists.of_stays("no-shows", "desk-no-shows-recorded-today", None, stays(DayList::NoShows).collect()),
     ];
     all.retain(|list| !list.rows.is_empty() || list.empty.is_some());
     (sums, all)
@@ -229,10 +228,7 @@ async fn free_rooms(context: &PageContext, desk: &Desk, date: Date) -> FreeRooms
         name: room.name.clone(),
         nights: nights.iter().map(|night| cell(room, night)).collect(),
     });
-    let days = nights.each().map(|day| FreeDay {
-        weekday: format::weekday(context.locale, day),
-        day: day.civil().day(),
-        weekend: day.weekday0() >= 5,
-    });
+    let days =
+        nights.each().map(|day| FreeDay { date: day, day: day.civil().day(), weekend: day.weekday0() >= 5 });
     FreeRooms { days: days.collect(), rows: rows.collect() }
 }

@@ -71,7 +71,7 @@ pub(super) fn numbers(ticked: &[String]) -> Vec<u32> {
 }
 
 #[derive(Serialize)]
-pub(super) struct BillView {
+pub(super) struct BillView<'a> {
     query: String,
     /// None if the booker pays everything.
     tabs: Vec<TabLink>,
@@ -79,12 +79,13 @@ pub(super) struct BillView {
     rows: Vec<Row>,
     /// The reversals, of which those of moves are a part.
     reversals: Vec<Row>,
-    label: String,
-    balance: String,
+    /// The key of the balance's label.
+    label: &'static str,
+    balance: i64,
     forms: Option<postings::Forms>,
     write_off: Option<corrections::WriteOffView>,
     /// A company's payments are on its account.
-    money: Option<money::MoneyView>,
+    money: Option<money::MoneyView<'a>>,
     invoices: invoice::Invoices,
 }
 
@@ -92,7 +93,7 @@ pub(super) struct BillView {
 struct TabLink {
     query: String,
     name: String,
-    balance: Option<String>,
+    balance: i64,
     is_on_account: bool,
     is_current: bool,
 }
@@ -137,12 +138,12 @@ pub(super) struct Bill<'a> {
     pub names: Names,
 }
 
-pub(super) async fn view(
+pub(super) async fn view<'a>(
     bill: &Bill<'_>,
-    payments: Option<&[Payment]>,
+    payments: Option<&'a [Payment]>,
     issued: &[InvoiceStatus],
-) -> BillView {
-    let Opened { context, reservation, .. } = bill.opened;
+) -> BillView<'a> {
+    let Opened { reservation, .. } = bill.opened;
     let folio = &reservation.folio;
     let payer = bill.tab.payer;
     let mut balances = folio.balances();
@@ -152,7 +153,7 @@ pub(super) async fn view(
     let tab = |own: &Payer| TabLink {
         query: query(*own),
         name: bill.name_of(*own),
-        balance: balances.get(own).filter(|sum| **sum != 0).map(|sum| bill.price(*sum)),
+        balance: balances.get(own).copied().unwrap_or(0),
         is_on_account: own.company().is_some(),
         is_current: *own == payer,
     };
@@ -171,8 +172,8 @@ pub(super) async fn view(
         has_folio: reservation.was_confirmed(),
         rows: bill.rows(folio.standing().filter(|(_, line)| line.payer == payer).collect(), true),
         reversals: bill.rows(reversals.collect(), false),
-        label: text!(context.locale, label),
-        balance: bill.price(if payer.company().is_some() { balance } else { balance.abs() }),
+        label,
+        balance: if payer.company().is_some() { balance } else { balance.abs() },
         forms: bill.can_bill().then(|| postings::forms(bill)),
         write_off: corrections::write_off_form(bill),
         money,

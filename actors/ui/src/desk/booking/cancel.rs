@@ -1,8 +1,8 @@
 //! Staff cancels a booking or one of its rooms, and chooses the fee.
 
 use contracts::reservations::{Cancel, CancelRoom, Status};
-use domain::Money;
 use domain::input::Amount;
+use domain::{Currency, Money};
 use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
@@ -36,10 +36,11 @@ struct CancelPage {
     link: Link,
     form: FormView,
     /// The total without the room, if only one is cancelled.
-    total: Option<String>,
+    total: Option<i64>,
     /// The refund without a fee.
-    refund: Option<String>,
-    fee: Option<String>,
+    refund: i64,
+    fee: i64,
+    currency: Currency,
     takes_fee: bool,
     /// The fee can exceed the amount paid.
     is_on_credit: bool,
@@ -54,7 +55,6 @@ template!(CancelPage, "desk/booking/cancel.html");
 pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
     let Opened { context, desk, reservation, .. } = &opened;
     let link = opened.link()?;
-    let locale = context.locale;
     let now = context.hotel_now;
     let mut form = Form::<Cancellation>::new(context);
     form.set_version(reservation.version);
@@ -84,15 +84,15 @@ pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
         (None, reservation.refund_with(0), reservation.penalty_at(now))
     };
     form.fill("/fee", fee.to_string());
-    let price = |minor: i64| format::amount(locale, minor, reservation.currency);
     let action = if link.stay.is_some() { "desk-cancel-room" } else { "desk-cancel-booking" };
     let title = opened.title(action, link.stay).await?;
     let page = CancelPage {
         link,
         form: form.view(),
-        total: total.map(price),
-        refund: (refund > 0).then(|| price(refund)),
-        fee: (fee > 0).then(|| price(fee)),
+        total,
+        refund,
+        fee,
+        currency: reservation.currency,
         takes_fee: reservation.status() != Status::Held && (refund > 0 || reservation.fee_max() > 0),
         is_on_credit: reservation.owes_fees_in_full(),
         has_card: reservation.dues.card.is_some(),

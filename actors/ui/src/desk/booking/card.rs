@@ -8,7 +8,6 @@ use poem::{Response, handler};
 use serde::Serialize;
 
 use super::Opened;
-use crate::kit::format::money;
 use crate::kit::{Form, FormView, PageError, template, text};
 use crate::parts::card::{self, Attempt, CardFields, Due};
 
@@ -29,8 +28,9 @@ struct CardEntry {
 struct CardPage<'a> {
     href: String,
     guest: &'a str,
-    amount: String,
-    expected: i64,
+    due: Money,
+    /// [`CardEntry::expected`].
+    expected: String,
     saves_card: bool,
     form: FormView,
     bank: CardFields,
@@ -66,8 +66,8 @@ pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
     let page = CardPage {
         href,
         guest: &reservation.booker.guest.name,
-        amount: money(context.locale, due),
-        expected: due.amount,
+        due,
+        expected: due.amount.to_string(),
         saves_card: reservation.status() == Status::Held
             && reservation.needs_card()
             && due != reservation.total(),

@@ -12,12 +12,12 @@ use domain::{Date, Money};
 use edge::post;
 use input::Input;
 use poem::{Response, Route, handler};
+use protocol::Timestamp;
 use serde::Serialize;
 
 use super::{Opened, Posted};
 use crate::desk::words;
-use crate::kit::format::{self, amount};
-use crate::kit::{Form, PageError, text};
+use crate::kit::{Form, PageError, format, text};
 use crate::parts::terms;
 
 pub(super) fn add_to(routes: Route) -> Route {
@@ -35,56 +35,35 @@ pub(super) struct TermsView {
     payment: Vec<String>,
     /// As the guest reads them, until the arrival.
     cancellation: Option<String>,
-    option: Option<LastDay>,
+    option: Option<Date>,
     /// The due date of the deposit, if staff can change it.
-    deposit_day: Option<LastDay>,
+    deposit_day: Option<Date>,
+    /// The limits of these two dates.
+    earliest: Date,
+    latest: Date,
     deposit: Option<UnpaidDeposit>,
-    request: Option<Request>,
+    /// With the key of its title.
+    request: Option<(PaymentRequest, &'static str)>,
     card: Option<String>,
     /// The amount that the card is being charged.
-    charging: Option<String>,
-    next: Option<NextCharge>,
+    charging: Option<i64>,
+    /// The amount and the time of the next charge.
+    next: Option<(i64, Timestamp)>,
     can_charge: bool,
     /// The limit of the card, if more is due.
-    chargeable: Option<String>,
+    chargeable: Option<i64>,
     can_link: bool,
     /// The amount of a charge that has failed.
-    overdue: Option<String>,
-    fees: Option<String>,
-
+    overdue: Option<i64>,
+    fees: i64,
     version: u32,
-}
-
-#[derive(Serialize)]
-struct LastDay {
-    until: String,
-    /// The value and the limits of the date's field.
-    value: String,
-    min: String,
-    max: String,
 }
 
 #[derive(Serialize)]
 struct UnpaidDeposit {
     rows: Vec<(String, String)>,
     is_overdue: bool,
-    amount: String,
-    /// The amount as it is typed.
-    field: String,
-}
-
-#[derive(Serialize)]
-struct Request {
-    title: String,
-    amount: String,
-    /// When the link was mailed, if the guest has an address.
-    at: Option<String>,
-}
-
-#[derive(Serialize)]
-struct NextCharge {
-    amount: String,
-    at: String,
+    amount: i64,
 }
 
 pub(super) fn view(opened: &Opened) -> TermsView {
@@ -92,36 +71,21 @@ pub(super) fn view(opened: &Opened) -> TermsView {
     let locale = context.locale;
     let now = context.hotel_now;
     let status = reservation.status();
-    let price = |minor| amount(locale, minor, reservation.currency);
-    let time = |at| format::deadline(locale, at, &reservation.time_zone, now);
     let has_email = reservation.booker.guest.email.is_some();
-    let request = |request: PaymentRequest| Request {
-        title: text!(locale, request_title(request.reason)),
-        amount: price(request.amount),
-        at: has_email.then(|| time(request.at)),
-    };
     let today = format::today_in(now, &reservation.time_zone);
-    let last_day = |until: Date| LastDay {
-        until: format::day(locale, until),
-        value: until.to_string(),
-        min: today.to_string(),
-        max: reservation.dates().check_in().max(today).to_string(),
-    };
     let deposit = |due_on: Date| UnpaidDeposit {
         rows: guest_texts::deposit_rows(locale, reservation),
         is_overdue: due_on < desk.today,
-        amount: price(reservation.deposit_due()),
-        field: format::amount_field(locale, reservation.deposit_due(), reservation.currency),
+        amount: reservation.deposit_due(),
     };
     let charging = match reservation.dues.collection {
-        Some(Collection::Charging { amount, .. }) => Some(price(amount)),
+        Some(Collection::Charging { amount, .. }) => Some(amount),
         Some(Collection::Requested(_)) | None => None,
     };
     let is_idle = opened.can_bill() && charging.is_none();
     let has_card = is_idle && reservation.dues.card.is_some();
     let chargeable = reservation.chargeable(&desk.hotel);
     let overdue = reservation.overdue_at(now).min(chargeable);
-    let fees = reservation.unpaid_fees();
     let has_arrived = matches!(status, Status::CheckedIn | Status::CheckedOut);
     let is_owed =
         reservation.totals().due_for_stay > 0 || (has_arrived && reservation.due_from(Payer::Booker) > 0);
@@ -144,22 +108,23 @@ pub(super) fn view(opened: &Opened) -> TermsView {
         reservation.parts.iter().map(|part| words::payment_terms(locale, part.payment)).collect()
     };
     let has_terms = matches!(status, Status::Held | Status::Confirmed) && !reservation.terms.is_day_use;
-    let next = reservation.scheduled_charges(now).into_iter().next();
     TermsView {
         payment: names.into_iter().collect(),
         cancellation: has_terms.then(|| terms::of_booking(reservation, locale, now)),
-        option: reservation.open_option().map(last_day),
-        deposit_day: reservation.deadline(Deadline::OfDeposit).map(last_day),
+        option: reservation.open_option(),
+        deposit_day: reservation.deadline(Deadline::OfDeposit),
+        earliest: today,
+        latest: reservation.dates().check_in().max(today),
         deposit: reservation.deposit_due_on().map(deposit),
-        request: reservation.payment_request().map(request),
+        request: reservation.payment_request().map(|request| (request, request_title(request.reason))),
         card: reservation.dues.card.as_ref().map(|card| card.label.clone()),
         charging,
-        next: next.map(|charge| NextCharge { amount: price(charge.amount), at: time(charge.at) }),
+        next: reservation.scheduled_charges(now).first().map(|charge| (charge.amount, charge.at)),
         can_charge: is_idle && chargeable > 0,
-        chargeable: (has_card && chargeable < reservation.booker_totals().due).then(|| price(chargeable)),
+        chargeable: (has_card && chargeable < reservation.booker_totals().due).then_some(chargeable),
         can_link: is_idle && is_owed && has_email && context.site.dependencies.bank.mode != BankMode::None,
-        overdue: (has_card && reservation.payment_request().is_some() && overdue > 0).then(|| price(overdue)),
-        fees: (fees > 0).then(|| price(fees)),
+        overdue: (has_card && reservation.payment_request().is_some() && overdue > 0).then_some(overdue),
+        fees: reservation.unpaid_fees(),
 
         version: reservation.version,
     }

@@ -9,7 +9,7 @@ use serde::Serialize;
 
 use super::{Opened, Posted, invoice};
 use crate::desk::{actions, words};
-use crate::kit::{PageError, format, text};
+use crate::kit::{PageError, text};
 
 /// The warnings for staff before a check-out issues invoices.
 #[derive(Serialize)]
@@ -18,13 +18,12 @@ pub(super) struct InvoiceNotes {
     /// For each payer whose invoice needs an address: the warning, and the link to the form.
     addresses: Vec<(String, String)>,
     /// The charges of the booking's company, which a check-out does not invoice.
-    of_company: Option<String>,
+    of_company: Option<i64>,
 }
 
 pub(super) async fn notes(opened: &Opened) -> Result<InvoiceNotes, PageError> {
     let Opened { context, desk, reservation, .. } = opened;
     let locale = context.locale;
-    let price = |minor: i64| format::amount(locale, minor, reservation.currency);
     let leaving = actions::due(opened, DeskAction::CheckOut, None);
     let sums = if leaving.is_empty() { BTreeMap::new() } else { payers(opened, &leaving) };
     let mut addresses = Vec::new();
@@ -35,7 +34,7 @@ pub(super) async fn notes(opened: &Opened) -> Result<InvoiceNotes, PageError> {
         {
             let name = reservation.name_of_payer(payer);
             let warning =
-                text!(locale, "desk-invoice-needs-address", limit = price(limit.amount), name = name);
+                text!(locale, "desk-invoice-needs-address", limit = opened.price(limit.amount), name = name);
             addresses.push((warning, invoice::href(opened, payer)));
         }
     }
@@ -46,7 +45,7 @@ pub(super) async fn notes(opened: &Opened) -> Result<InvoiceNotes, PageError> {
     Ok(InvoiceNotes {
         lacks_tax_number: !sums.is_empty() && InvoiceGap::of_seller(&desk.hotel).is_some(),
         addresses,
-        of_company: (open > 0 && is_ending).then(|| price(open)),
+        of_company: (open > 0 && is_ending).then_some(open),
     })
 }
 

@@ -5,13 +5,12 @@ use std::collections::BTreeMap;
 use contracts::reservations::{CancelledBy, Note, PriceAgreement, Reservation, TimelineEntry, TimelineEvent};
 use contracts::users::GetStaffNames;
 use domain::UserId;
-use protocol::Timestamp;
 use serde::Serialize;
 
 use super::Opened;
 use super::bill::Bill;
 use crate::desk::words;
-use crate::kit::{format, text};
+use crate::kit::text;
 
 /// The names of the people and clients in a history, by subject.
 pub(super) type Names = BTreeMap<String, String>;
@@ -41,49 +40,29 @@ pub(super) async fn names(opened: &Opened) -> Names {
     subjects.into_iter().map(|subject| (subject.clone(), name(&subject))).collect()
 }
 
-/// The tabs. Their entries are the newest first.
+/// The tabs. Their entries are the oldest first.
 #[derive(Serialize)]
-pub(super) struct History {
-    notes: Vec<Entry>,
+pub(super) struct History<'a> {
+    notes: &'a [Note],
     takes_notes: bool,
-    timeline: Vec<Entry>,
-    agreed_prices: Vec<Entry>,
+    /// Each with its words.
+    timeline: Vec<(&'a TimelineEntry, String)>,
+    agreed_prices: &'a [PriceAgreement],
 }
 
-#[derive(Serialize)]
-struct Entry {
-    text: String,
-    at: String,
-    by: Option<String>,
-}
-
-pub(super) fn view(Bill { opened, doors, names, .. }: &Bill<'_>) -> History {
-    let Opened { context, reservation, .. } = *opened;
-    let locale = context.locale;
-    let entry = |text: String, at: Timestamp, by: Option<&String>| Entry {
-        text,
-        at: format::deadline(locale, at, &reservation.time_zone, context.hotel_now),
-        by: by.and_then(|subject| names.get(subject)).cloned(),
-    };
-    let note = |note: &Note| {
-        let mark = note.is_override.then(|| text!(locale, "desk-restrictions-overridden") + " ");
-        entry(mark.unwrap_or_default() + &note.text, note.at, Some(&note.by))
-    };
-    let event = |event: &TimelineEntry| {
-        let stay = reservation.all_stays().find(|(stay, _)| Some(stay.number) == event.stay);
-        let room = stay.map(|(stay, _)| words::room_name(locale, reservation, stay, &doors.rooms) + ": ");
-        let text = room.unwrap_or_default() + &text!(locale, message(event.event, reservation));
-        entry(text, event.at, event.by.as_ref())
-    };
-    let price = |price: &PriceAgreement| {
-        let [total, list] = [price.total, price.list_total].map(|amount| opened.price(amount));
-        entry(text!(locale, "desk-price-agreed", total = total, list = list), price.at, Some(&price.by))
+pub(super) fn view<'a>(bill: &'a Bill<'_>) -> History<'a> {
+    let (locale, reservation) = (bill.locale(), &bill.reservation);
+    let describe = |entry: &TimelineEntry| {
+        let stay = reservation.all_stays().find(|(stay, _)| Some(stay.number) == entry.stay);
+        let room =
+            stay.map(|(stay, _)| words::room_name(locale, reservation, stay, &bill.doors.rooms) + ": ");
+        room.unwrap_or_default() + &text!(locale, message(entry.event, reservation))
     };
     History {
-        agreed_prices: reservation.terms.agreed_prices.iter().rev().map(price).collect(),
-        notes: reservation.correspondence.notes.iter().rev().map(note).collect(),
-        takes_notes: reservation.booker.erased_at.is_none(),
-        timeline: reservation.timeline.iter().rev().map(event).collect(),
+        notes: &reservation.correspondence.notes,
+        takes_notes: !bill.is_erased(),
+        timeline: reservation.timeline.iter().map(|entry| (entry, describe(entry))).collect(),
+        agreed_prices: &reservation.terms.agreed_prices,
     }
 }
 

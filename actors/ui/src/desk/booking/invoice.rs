@@ -4,8 +4,8 @@ use contracts::reservations::{
     Buyer, FolioLine, GetInvoice, GetRegistrationForms, InvalidField, InvoiceStatus, IssueCreditNote,
     IssueInvoice, ListReservationInvoices, Payer, PostalAddress, Refusal, Reservation,
 };
-use domain::InvoiceId;
 use domain::input::{Amount, PaymentDays};
+use domain::{InvoiceId, Money};
 use edge::{get, get_and_post, post};
 use group::Failure;
 use input::Input;
@@ -69,8 +69,8 @@ struct InvoicePage {
     /// The values of the rows that are not ticked.
     unticked: Vec<String>,
     /// The sum of the ticked rows, and the part of it that is paid.
-    total: String,
-    paid: String,
+    total: Money,
+    paid: Money,
     has_tax_number: bool,
     /// Whether it is a task, which staff must be able to end for a guest who cannot be reached.
     may_omit_address: bool,
@@ -176,8 +176,8 @@ async fn show(opened: Opened) -> Result<Response, PageError> {
         payer: bill.name_of(payer),
         unticked,
         rows,
-        total: bill.price(total),
-        paid: bill.price(paid),
+        total: Money::new(total, reservation.currency),
+        paid: Money::new(paid, reservation.currency),
         has_tax_number: desk.hotel.vat_id.is_some(),
         may_omit_address,
         replaces: reservation.simplified_invoices(payer).next().is_some(),

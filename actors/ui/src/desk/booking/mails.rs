@@ -3,7 +3,7 @@
 use contracts::payments::{Payment, RefundStatus};
 use contracts::reservations::{
     CancelledBy, DetailsChange, GetCompany, GetGuest, GetInvoice, GuestMessage, MessageSubject, MessageText,
-    Payer, Reservation, SendKeys, SendMessage, Status, TimelineEntry, TimelineEvent, UpdateReservation,
+    Payer, Reservation, SendKeys, SendMessage, Status, TimelineEvent, UpdateReservation,
 };
 use domain::input::Email;
 use domain::{InvoiceId, StayMail};
@@ -14,11 +14,10 @@ use poem::{Response, Route, handler};
 use protocol::Timestamp;
 use serde::Serialize;
 
-use super::bill::Bill;
 use super::{Link, Opened, Posted};
 use crate::desk::words;
 use crate::kit::form::Choice;
-use crate::kit::{Form, FormView, PageContext, PageError, format, template, text};
+use crate::kit::{Form, FormView, Locale, PageError, template, text};
 
 pub(super) fn add_to(routes: Route) -> Route {
     routes
@@ -29,82 +28,66 @@ pub(super) fn add_to(routes: Route) -> Route {
 
 /// The tab.
 #[derive(Serialize)]
-pub(super) struct Mails {
-    /// The newest first.
-    sent: Vec<Sent>,
+pub(super) struct Mails<'a> {
+    /// The oldest first.
+    sent: Vec<Sent<'a>>,
     can_write: bool,
     has_server: bool,
     has_email: bool,
     has_unsent: bool,
-    /// The label of the button, if the text on keys can be sent.
-    keys: Option<String>,
-    /// The address of the PDF.
-    confirmation: Option<String>,
+    /// The key of the button's label, if the text on keys can be sent.
+    keys: Option<&'static str>,
+    has_confirmation: bool,
     language: Option<FormView>,
 }
 
 #[derive(Serialize)]
-struct Sent {
+struct Sent<'a> {
     title: String,
-    at: String,
+    at: Timestamp,
     /// `None` for an automatic one.
-    written: Option<Written>,
+    written: Option<&'a GuestMessage>,
 }
 
-#[derive(Serialize)]
-struct Written {
-    by: Option<String>,
-    to: Option<String>,
-    text: String,
-    invoice: Option<String>,
-    status: &'static str,
-}
-
-pub(super) fn view(Bill { opened, names, .. }: &Bill<'_>, payments: &[Payment]) -> Mails {
-    let Opened { context, reservation, .. } = *opened;
+pub(super) fn view<'a>(opened: &'a Opened, payments: &[Payment]) -> Mails<'a> {
+    let Opened { context, reservation, .. } = opened;
     let locale = context.locale;
-    let written = reservation.correspondence.messages.iter().cloned().map(|message| {
-        let GuestMessage { at, by, to, subject, text, invoice, status, .. } = message;
-        let title = Some(subject).filter(|subject| !subject.is_empty()).or_else(|| invoice.clone());
-        let written = Written { by: names.get(&by).cloned(), to, text, invoice, status: status.into_str() };
-        (at, title.unwrap_or_else(|| text!(locale, "desk-mail-text")), Some(written))
+    let written = reservation.correspondence.messages.iter().map(|message| {
+        let title = Some(&message.subject).filter(|subject| !subject.is_empty()).or(message.invoice.as_ref());
+        let title = title.cloned().unwrap_or_else(|| text!(locale, "desk-mail-text"));
+        Sent { title, at: message.at, written: Some(message) }
     });
-    let others = automatic(context, reservation, payments).into_iter().chain(documents(context, reservation));
-    let others = others.map(|(at, title)| (at, title, None));
-    let mut all: Vec<_> = others.chain(written).collect();
-    all.sort_by_key(|(at, ..)| *at);
-    let sent = all.into_iter().rev().map(|(at, title, written)| Sent {
-        title,
-        at: format::deadline(locale, at, &reservation.time_zone, context.hotel_now),
-        written,
-    });
+    let others = automatic(locale, reservation, payments).into_iter().chain(documents(locale, reservation));
+    let mut sent: Vec<_> =
+        others.map(|(at, title)| Sent { title, at, written: None }).chain(written).collect();
+    sent.sort_by_key(|mail| mail.at);
     let language = guest_texts::locale(&reservation.booker.details.language).language.code().to_owned();
     let mut form = Form::showing(context, GuestLanguage { language });
     form.offer("/language", Language::ALL.map(|one| Choice::new(one.code(), words::language(locale, one))));
-    let can_write = reservation.booker.erased_at.is_none();
+    let can_write = !opened.is_erased();
     let was_confirmed = reservation.was_confirmed();
     let has_keys = matches!(reservation.status(), Status::Confirmed | Status::CheckedIn)
         && reservation.booker.guest.email.is_some()
         && opened.desk.hotel.mail_text(StayMail::Keys, &reservation.booker.details.language).is_some();
-    let keys = has_keys.then(|| match reservation.correspondence.keys_sent_at {
-        Some(_) => text!(locale, "desk-keys-send-again"),
-        None => text!(locale, "desk-keys-send"),
-    });
+    let keys = if reservation.correspondence.keys_sent_at.is_some() {
+        "desk-keys-send-again"
+    } else {
+        "desk-keys-send"
+    };
     Mails {
-        sent: sent.collect(),
+        sent,
         has_unsent: reservation.correspondence.has_unsent_mail,
-        keys,
+        keys: has_keys.then_some(keys),
         can_write,
         has_server: context.site.has_mail_server(),
         has_email: reservation.booker.guest.email.is_some(),
-        confirmation: was_confirmed.then(|| format!("/bookings/{}/confirmation.pdf", reservation.id)),
+        has_confirmation: was_confirmed,
         language: (can_write && (was_confirmed || opened.can_change())).then(|| form.view_for("mails")),
     }
 }
 
 /// The invoices and credit notes that their payers got when they were issued.
-fn documents(context: &PageContext, reservation: &Reservation) -> Vec<(Timestamp, String)> {
-    let locale = context.locale;
+fn documents(locale: Locale, reservation: &Reservation) -> Vec<(Timestamp, String)> {
     let mut mails = Vec::new();
     for one in &reservation.billing.invoices {
         if let Some(at) = one.mailed_at {
@@ -118,57 +101,42 @@ fn documents(context: &PageContext, reservation: &Reservation) -> Vec<(Timestamp
 }
 
 /// The automatic emails to the guest. Each follows from an event.
-fn automatic(
-    context: &PageContext,
-    reservation: &Reservation,
-    payments: &[Payment],
-) -> Vec<(Timestamp, String)> {
+fn automatic(locale: Locale, reservation: &Reservation, payments: &[Payment]) -> Vec<(Timestamp, String)> {
     if reservation.booker.guest.email.is_none() {
         return Vec::new();
     }
-    let mut mails: Vec<(Timestamp, String)> = Vec::new();
-    for TimelineEntry { at: when, event, .. } in &reservation.timeline {
-        match event {
+    let is_external = reservation.origin.source.external_id().is_some();
+    let mut mails = Vec::new();
+    for entry in &reservation.timeline {
+        let key = match entry.event {
             // The other system has confirmed it.
-            TimelineEvent::Confirmed | TimelineEvent::Cancelled
-                if reservation.origin.source.external_id().is_some()
-                    && (*event == TimelineEvent::Confirmed
-                        || reservation.cancelled_by() == Some(CancelledBy::Partner)) => {}
-            TimelineEvent::Confirmed | TimelineEvent::Reinstated => {
-                mails.push((*when, text!(context.locale, "desk-confirmation")));
+            TimelineEvent::Confirmed if is_external => continue,
+            TimelineEvent::Cancelled
+                if is_external && reservation.cancelled_by() == Some(CancelledBy::Partner) =>
+            {
+                continue;
             }
-            TimelineEvent::Cancelled if reservation.was_confirmed() => {
-                mails.push((*when, text!(context.locale, "desk-cancellation")));
-            }
-            TimelineEvent::Offered => mails.push((*when, text!(context.locale, "desk-offer-mail"))),
-            TimelineEvent::PaymentRequested => {
-                mails.push((*when, text!(context.locale, "desk-payment-link")));
-            }
-            TimelineEvent::RoomCancelled => {
-                mails.push((*when, text!(context.locale, "desk-cancellation-of-room")));
-            }
-            _ => {}
-        }
+            TimelineEvent::Confirmed | TimelineEvent::Reinstated => "desk-confirmation",
+            TimelineEvent::Cancelled if reservation.was_confirmed() => "desk-cancellation",
+            TimelineEvent::Offered => "desk-offer-mail",
+            TimelineEvent::PaymentRequested => "desk-payment-link",
+            TimelineEvent::RoomCancelled => "desk-cancellation-of-room",
+            _ => continue,
+        };
+        mails.push((entry.at, text!(locale, key)));
     }
     for payment in payments {
-        if let (Some(when), Some(number)) = (payment.succeeded_at, &payment.receipt_number) {
-            mails.push((when, text!(context.locale, "desk-receipt-name", receipt = number)));
+        if let (Some(at), Some(number)) = (payment.succeeded_at, &payment.receipt_number) {
+            mails.push((at, text!(locale, "desk-receipt-name", receipt = number)));
         }
         let refunded = payment.refunds.iter().filter(|refund| refund.status == RefundStatus::Succeeded);
         let by_bank = refunded.filter(|refund| refund.settled_otherwise.is_none());
-        mails.extend(
-            by_bank.filter_map(|refund| Some((refund.settled_at?, text!(context.locale, "desk-refund")))),
-        );
+        mails.extend(by_bank.filter_map(|refund| Some((refund.settled_at?, text!(locale, "desk-refund")))));
     }
-    mails.extend(
-        reservation
-            .correspondence
-            .link_sent_at
-            .map(|when| (when, text!(context.locale, "desk-confirmation-with-new-link"))),
-    );
-    mails.extend(
-        reservation.correspondence.keys_sent_at.map(|when| (when, text!(context.locale, "desk-keys"))),
-    );
+    let correspondence = &reservation.correspondence;
+    mails
+        .extend(correspondence.link_sent_at.map(|at| (at, text!(locale, "desk-confirmation-with-new-link"))));
+    mails.extend(correspondence.keys_sent_at.map(|at| (at, text!(locale, "desk-keys"))));
     mails
 }
 

@@ -8,6 +8,7 @@ use edge::{get_and_post, post};
 use group::{Call, Failure};
 use input::Input;
 use poem::{Response, Route, handler};
+use protocol::Timestamp;
 use serde::Serialize;
 use use_cases::payments::{StartFailure, pay_at_hotel};
 
@@ -40,47 +41,42 @@ struct NewPayment {
 }
 
 #[derive(Serialize)]
-pub(super) struct MoneyView {
+pub(super) struct MoneyView<'a> {
     is_missing: bool,
-    due: Option<String>,
-    credit: Option<String>,
-    on_account: Option<String>,
+    due: Option<i64>,
+    credit: i64,
+    on_account: Option<i64>,
     /// The guest's part and the invoices that can be paid separately: the id, the label and the typed amount of each.
     subjects: Vec<(String, String, String)>,
     form: FormView,
-    /// Asked before a payment that exceeds the balance is recorded.
-    question: Option<String>,
+    /// Staff is asked about it before a payment that exceeds the balance is recorded.
+    excess: Option<i64>,
     /// The name of the method that the question is about.
     asked_method: Option<String>,
     takes_card: bool,
     /// The code and the name of each method that the hotel has named.
     methods: Vec<(String, String)>,
     /// The balance in cash, if it is rounded.
-    in_cash: Option<String>,
+    in_cash: Option<i64>,
     payout: Option<refunds::Task>,
     counts: Vec<void::Count>,
-    payments: Vec<PaymentRow>,
+    payments: Vec<PaymentRow<'a>>,
 }
 
 #[derive(Serialize)]
-struct PaymentRow {
+struct PaymentRow<'a> {
     id: String,
-    amount: String,
+    record: &'a Payment,
+    amount: i64,
     method: String,
-    at: String,
-    received_on: Option<String>,
-    is_voided: bool,
-    void_reason: Option<String>,
-    status: (String, &'static str),
-    /// The address of the booking's files.
-    files: String,
-    receipt: Option<String>,
-    refund_receipts: Vec<String>,
+    at: Timestamp,
+    /// The key of its label, and the CSS class of its pill.
+    status: (&'static str, &'static str),
     refunds: Vec<RefundRow>,
     disputes: Vec<DisputeRow>,
     is_at_hotel: bool,
     /// The amount that can be refunded.
-    left: String,
+    left: i64,
     refund: Option<refunds::RefundView>,
     void: Option<void::VoidForms>,
     move_credit: Option<credit::CreditMoveView>,
@@ -90,22 +86,22 @@ struct PaymentRow {
 #[derive(Serialize)]
 struct RefundRow {
     id: String,
-    amount: String,
-    status: String,
+    amount: Money,
+    status: &'static str,
     how: Option<String>,
     is_to_pay_out: bool,
 }
 
 #[derive(Serialize)]
 struct DisputeRow {
-    amount: String,
+    amount: Money,
     status: String,
     /// The bank's id, and its code for the claim.
     reference: String,
     is_open: bool,
 }
 
-pub(super) async fn view(bill: &Bill<'_>, payments: Option<&[Payment]>) -> MoneyView {
+pub(super) async fn view<'a>(bill: &Bill<'_>, payments: Option<&'a [Payment]>) -> MoneyView<'a> {
     let reservation = &bill.reservation;
     let payer = bill.tab.payer;
     let locale = bill.locale();
@@ -125,7 +121,6 @@ pub(super) async fn view(bill: &Bill<'_>, payments: Option<&[Payment]>) -> Money
     form.fill("/amount", subjects.first().map_or("", |first| first.2.as_str()));
     let view = bill.restored("payment", &mut form);
     let excess = form.typed("/excess").parse::<i64>().ok().filter(|excess| *excess > 0 && form.is_valid());
-    let question = excess.map(|excess| text!(locale, "desk-excess-question", excess = bill.price(excess)));
     let asked = bill.desk.hotel.methods().find(|method| method.as_str() == form.typed("/method"));
     let counts = void::counts(bill, payments.unwrap_or_default()).await;
     // A payment of 0 only saves a card.
@@ -136,17 +131,17 @@ pub(super) async fn view(bill: &Bill<'_>, payments: Option<&[Payment]>) -> Money
     let named = bill.desk.hotel.methods().filter(|method| matches!(method, HotelMethod::Named { .. }));
     MoneyView {
         is_missing: payments.is_none(),
-        due: (due > 0).then(|| bill.price(due)),
-        credit: (totals.credit > 0).then(|| bill.price(totals.credit)),
-        on_account: (due > own).then(|| bill.price(due - own)),
+        due: (due > 0).then_some(due),
+        credit: totals.credit,
+        on_account: (due > own).then_some(due - own),
         subjects,
         form: view,
-        question,
+        excess,
         asked_method: asked.map(|method| method_name(locale, method)),
         payout: refunds::payout(bill).filter(|_| bill.may_refund()),
         counts,
         methods: named.map(|method| (method.as_str().to_owned(), method.label().to_owned())).collect(),
-        in_cash: methods::rounded(&bill.desk.hotel, due).map(|rounded| bill.price(rounded)),
+        in_cash: methods::rounded(&bill.desk.hotel, due),
         takes_card: bill.context.site.has_bank()
             && payer == Payer::Booker
             && super::card::payable(reservation).is_some(),
@@ -154,10 +149,10 @@ pub(super) async fn view(bill: &Bill<'_>, payments: Option<&[Payment]>) -> Money
     }
 }
 
-fn payment_row(bill: &Bill<'_>, payment: &Payment) -> PaymentRow {
+fn payment_row<'a>(bill: &Bill<'_>, payment: &'a Payment) -> PaymentRow<'a> {
     let Opened { context, reservation, .. } = bill.opened;
     let locale = bill.locale();
-    let (word, pill) = match payment.status {
+    let status = match payment.status {
         PaymentStatus::Processing => ("desk-in-progress", "heed"),
         PaymentStatus::RequiresAction => ("desk-waiting-for-guest-bank", "heed"),
         PaymentStatus::Succeeded => ("desk-paid", "good"),
@@ -176,7 +171,7 @@ fn payment_row(bill: &Bill<'_>, payment: &Payment) -> PaymentRow {
         let is_unpaid = refund.is_unresolved();
         let is_moved = refund.settled_with == Some(HotelMethod::MovedCredit);
         let is_to_pay_out = is_unpaid && !disputes.blocks_refunds && (left > 0 || disputes.lost == 0);
-        let word = match refund.status {
+        let status = match refund.status {
             RefundStatus::Succeeded if is_moved => "desk-credit-moved-away",
             RefundStatus::Failed if is_moved => "desk-credit-taken-back",
             RefundStatus::Succeeded if refund.reason == RefundReason::AtBank => "desk-refund-done-at-bank",
@@ -193,19 +188,16 @@ fn payment_row(bill: &Bill<'_>, payment: &Payment) -> PaymentRow {
             (_, Some(how)) => Some(method.filter(|one| one.label() == how).map_or_else(|| how.clone(), name)),
             (_, None) => None,
         };
-        let id = refund.id.to_string();
-        let amount = format::money(locale, refund.amount);
-        RefundRow { id, amount, status: text!(locale, word), how, is_to_pay_out }
+        RefundRow { id: refund.id.to_string(), amount: refund.amount, status, how, is_to_pay_out }
     };
     let dispute_row = |dispute: &Dispute| DisputeRow {
-        amount: format::money(locale, dispute.state.amount),
+        amount: dispute.state.amount,
         status: crate::desk::disputes::describe(context, dispute.state, &reservation.time_zone),
         reference: format!("{} · {}", dispute.reference, dispute.reason),
         is_open: dispute.state.status.is_open(),
     };
     let is_paid = matches!(payment.status, PaymentStatus::Succeeded | PaymentStatus::PartiallyRefunded);
     let method = payment.hotel_method.map(name).or_else(|| payment.method.clone());
-    let at = payment.succeeded_at.unwrap_or(payment.created_at);
     PaymentRow {
         refund: (is_paid && left > 0 && !disputes.blocks_refunds && bill.may_refund())
             .then(|| refunds::form(bill, payment, left)),
@@ -213,20 +205,15 @@ fn payment_row(bill: &Bill<'_>, payment: &Payment) -> PaymentRow {
         move_credit: received.and_then(|own| credit::form(bill, own)).filter(|_| bill.may_refund()),
         unexplained: received.and_then(|own| refunds::unexplained(bill, own)).filter(|_| bill.may_refund()),
         id: payment.id.to_string(),
-        amount: bill.price(amount),
+        record: payment,
+        amount,
         method: method.unwrap_or_else(|| text!(locale, "desk-card")),
-        at: format::deadline(locale, at, &reservation.time_zone, context.hotel_now),
-        received_on: payment.value_date.map(|date| format::day(locale, date)),
-        is_voided: payment.status == PaymentStatus::Voided,
-        void_reason: payment.void_reason.clone(),
-        status: (text!(locale, word), pill),
-        files: format!("/bookings/{}", reservation.id),
-        receipt: payment.receipt_number.clone(),
-        refund_receipts: payment.refund_receipts.iter().map(|note| note.number.clone()).collect(),
+        at: payment.succeeded_at.unwrap_or(payment.created_at),
+        status,
         refunds: payment.refunds.iter().map(refund_row).collect(),
         disputes: payment.disputes.iter().map(dispute_row).collect(),
         is_at_hotel: payment.hotel_method.is_some(),
-        left: bill.price(left),
+        left,
     }
 }
 

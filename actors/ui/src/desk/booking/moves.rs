@@ -44,11 +44,13 @@ struct Swap {
 struct MovePage<'a> {
     link: Link,
     form: FormView,
-    booked: String,
+    room_type: &'a str,
+    arrival: Date,
+    departure: Date,
     numbers: String,
     groups: Vec<DoorGroup<'a>>,
     /// The first night in the new room, and its bounds.
-    nights: [String; 3],
+    nights: [Date; 3],
     is_room_chosen: bool,
     can_unlock: bool,
     swap: Option<Swap>,
@@ -138,19 +140,16 @@ pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
         rooms: chart.rooms.iter().filter(|status| status.room.room_type == *id).map(option).collect(),
     });
     let groups = groups.collect();
-    let [arrival, departure] = [stay.check_in(), stay.check_out()].map(|date| format::day(locale, date));
     let title = format!("{} · {}", text!(locale, "desk-move"), words::guest(reservation, stay));
     let page = MovePage {
         link,
         form: form.view(),
-        booked: format!(
-            "{}, {}",
-            stay.room_name,
-            text!(locale, "desk-date-range", from = arrival, to = departure)
-        ),
+        room_type: &stay.room_name,
+        arrival: stay.check_in(),
+        departure: stay.check_out(),
         numbers: words::room_numbers([stay], &chart.rooms),
         groups,
-        nights: [from, first, last].map(|night| night.to_string()),
+        nights: [from, first, last],
         is_room_chosen: door.is_some(),
         can_unlock: stay.is_room_locked && stay.state == StayState::Expected,
         swap,

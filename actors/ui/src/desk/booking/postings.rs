@@ -104,8 +104,9 @@ pub(super) struct Forms {
 #[derive(Serialize)]
 struct ExternalForm {
     kind: &'static str,
-    title: String,
-    hint: String,
+    /// The keys of two messages.
+    title: &'static str,
+    hint: &'static str,
     form: FormView,
 }
 
@@ -213,7 +214,6 @@ fn waiver(bill: &Bill<'_>) -> Option<FormView> {
 /// `None` if the booking has no such amount. Paying back is offered while there is credit, or an amount to correct.
 fn external(bill: &Bill<'_>, kind: ExternalAmount) -> Option<ExternalForm> {
     let reservation = &bill.reservation;
-    let locale = bill.locale();
     let amount = reservation.external_amount(kind).filter(|_| bill.may_refund())?;
     if kind.method().is_some() && amount == 0 && reservation.booker_totals().credit == 0 {
         return None;
@@ -229,7 +229,7 @@ fn external(bill: &Bill<'_>, kind: ExternalAmount) -> Option<ExternalForm> {
     };
     let kind = kind.path_segment();
     let form = bill.restored(kind, &mut Form::showing(&bill.context, NewAmount { amount }));
-    Some(ExternalForm { kind, title: text!(locale, title), hint: text!(locale, hint), form })
+    Some(ExternalForm { kind, title, hint, form })
 }
 
 /// A line from the booker's tab follows the routing. On another tab it is that payer's.

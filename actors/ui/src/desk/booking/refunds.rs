@@ -48,9 +48,9 @@ struct Settlement {
 /// An amount that waits for staff, and the form that deals with it.
 #[derive(Serialize)]
 pub(super) struct Task {
-    amount: String,
+    amount: i64,
     /// The amount in cash, if it is rounded.
-    in_cash: Option<String>,
+    in_cash: Option<i64>,
     form: FormView,
 }
 
@@ -79,7 +79,7 @@ pub(super) fn payout(bill: &Bill<'_>) -> Option<Task> {
     let form = refund_of(bill, payment.id, amount, Some(method)).view_for("payout");
     let in_cash =
         methods::rounded(&bill.desk.hotel, credit).filter(|cash| credit.max(*cash) <= payment.left());
-    Some(Task { amount: bill.price(amount), in_cash: in_cash.map(|cash| bill.price(cash)), form })
+    Some(Task { amount, in_cash, form })
 }
 
 fn refund_of(
@@ -113,7 +113,7 @@ pub(super) fn unexplained(bill: &Bill<'_>, payment: &ReceivedPayment) -> Option<
         let mut form = Form::<RefundExplain>::new(&bill.context);
         form.fill("/payment_id", payment.id.to_string());
         let form = bill.restored(&format!("explain-{}", payment.id), &mut form);
-        Task { amount: bill.price(payment.unexplained), in_cash: None, form }
+        Task { amount: payment.unexplained, in_cash: None, form }
     })
 }
 

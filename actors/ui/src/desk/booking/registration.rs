@@ -3,12 +3,13 @@
 use contracts::reservations::{
     BookingNumber, GetRegistrationForms, GetRegistrations, RegisterEntry, State, Stay, StayStatus,
 };
+use domain::Date;
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::Opened;
 use crate::desk::{register, words};
-use crate::kit::{PageError, format, template, text};
+use crate::kit::{PageError, template, text};
 use crate::parts::registration::{RegistrationView, RoomForm};
 
 #[derive(Serialize)]
@@ -34,8 +35,8 @@ template!(RegistrationPage<'_>, "desk/registration.html");
 struct Paper {
     stay: u16,
     room: String,
-    arrival: String,
-    departure: String,
+    arrival: Date,
+    departure: Date,
     /// With empty cells for the guests who are not entered.
     people: Vec<Vec<String>>,
 }
@@ -79,8 +80,8 @@ pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
         Paper {
             stay: stay.number,
             room: words::room_name(locale, reservation, stay, &doors),
-            arrival: format::day(locale, stay.check_in()),
-            departure: format::day(locale, reservation.last_day_of(stay)),
+            arrival: stay.check_in(),
+            departure: reservation.last_day_of(stay),
             people,
         }
     };

@@ -2,6 +2,7 @@
 
 use contracts::reservations::{State, Stay, StayStatus, UpdateReservation};
 use contracts::users::NAME_CHARS_MAX;
+use domain::Date;
 use input::{Input, Text};
 use poem::{Response, handler};
 use serde::Serialize;
@@ -9,26 +10,30 @@ use serde::Serialize;
 use super::next::{Actions, Button};
 use super::{Link, Opened, departure, moves, price};
 use crate::desk::words;
-use crate::kit::{Form, FormView, PageError, format, template, text};
+use crate::kit::{Form, FormView, PageError, template, text};
 use crate::parts::party;
 
 #[derive(Serialize)]
-pub(super) struct RoomRow {
+pub(super) struct RoomRow<'a> {
     stay: u16,
     name: String,
     has_door: bool,
     /// A night that is not over has no door.
     lacks_door: bool,
-    room_type: String,
+    room_type: &'a str,
     rate: String,
-    /// That it has a room of another type.
-    upgrade: Option<String>,
+    /// The type of its room, if that is not the booked one.
+    other_type: Option<&'a str>,
+    is_upgrade: bool,
     too_small: Option<String>,
     free_nights: Option<String>,
     guest: String,
     party: String,
-    dates: String,
-    length: String,
+    arrival: Date,
+    departure: Date,
+    /// The booked departure, if it has left earlier.
+    left_before: Option<Date>,
+    nights: usize,
     status: (String, &'static str),
     /// The text of the link to its registration form.
     register: Option<String>,
@@ -41,11 +46,11 @@ pub(super) struct RoomRow {
     buttons: Vec<Button>,
 }
 
-pub(super) fn rows(actions: &Actions<'_>) -> Vec<RoomRow> {
+pub(super) fn rows<'a>(actions: &Actions<'a>) -> Vec<RoomRow<'a>> {
     actions.opened.reservation.all_stays().map(|(stay, status)| row(actions, stay, status)).collect()
 }
 
-fn row(actions: &Actions<'_>, stay: &Stay, status: StayStatus) -> RoomRow {
+fn row<'a>(actions: &Actions<'a>, stay: &'a Stay, status: StayStatus) -> RoomRow<'a> {
     let Actions { opened, doors } = *actions;
     let Opened { context, desk, reservation, .. } = opened;
     let locale = context.locale;
@@ -55,19 +60,7 @@ fn row(actions: &Actions<'_>, stay: &Stay, status: StayStatus) -> RoomRow {
         is_open && is_confirmed && !doors.numbered_types.is_empty() && stay.check_out() > desk.today;
     // The only room of a booking has these actions in the header.
     let has_others = reservation.stays.len() > 1;
-    let last = if status == StayStatus::Departed { stay.departure() } else { stay.check_out() };
-    let [from, to, booked] =
-        [stay.check_in(), last, stay.check_out()].map(|day| format::day_month(locale, day));
-    let (dates, length) = if reservation.terms.is_day_use {
-        (text!(locale, "desk-day-use-date", arrive = from), String::new())
-    } else {
-        let length = if last < stay.check_out() {
-            text!(locale, "desk-departed-early", left_early = booked)
-        } else {
-            text!(locale, "nights", nights = stay.nights.len())
-        };
-        (text!(locale, "desk-date-range", from = from, to = to), length)
-    };
+    let departure = if status == StayStatus::Departed { stay.departure() } else { stay.check_out() };
     let meals = stay.meal_plan.map(|meals| format!(" · {}", guest_texts::meals(locale, meals)));
     let upgrade = stay.nights.iter().find_map(|night| night.upgrade);
     let has_price = is_open && !reservation.terms.is_day_use && stay.check_out() > desk.today;
@@ -78,23 +71,19 @@ fn row(actions: &Actions<'_>, stay: &Stay, status: StayStatus) -> RoomRow {
         has_door: !words::room_numbers(reservation.stay(stay.number), &doors.rooms).is_empty(),
         lacks_door: can_move
             && stay.nights.iter().any(|night| night.date >= desk.today && night.room.is_none()),
-        room_type: stay.room_name.clone(),
+        room_type: &stay.room_name,
         rate: format!("{}{}", stay.plan_name, meals.unwrap_or_default()),
-        upgrade: upgrade.map(|room_type| {
-            let name = desk.room_type_name(room_type);
-            if moves::is_upgrade(&desk.hotel, stay, room_type) {
-                text!(locale, "desk-upgraded-to", upgrade = name)
-            } else {
-                text!(locale, "desk-moved-to-type", name = name)
-            }
-        }),
+        other_type: upgrade.map(|room_type| desk.room_type_name(room_type)),
+        is_upgrade: upgrade.is_some_and(|room_type| moves::is_upgrade(&desk.hotel, stay, room_type)),
         too_small: open_nights()
             .find_map(|night| moves::too_small(locale, &desk.hotel, stay, night.upgrade?)),
         free_nights: price::free_nights(locale, open_nights()),
         guest: guest_texts::guest_name(locale, words::guest(reservation, stay)),
         party: party::of_room(locale, &stay.party()),
-        dates,
-        length,
+        arrival: stay.check_in(),
+        departure,
+        left_before: Some(stay.check_out()).filter(|booked| departure < *booked),
+        nights: stay.nights.len(),
         status: if is_confirmed || reservation.stay(stay.number).is_none() {
             words::stay_status(locale, status)
         } else {

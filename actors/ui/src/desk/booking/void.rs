@@ -3,7 +3,7 @@
 use contracts::payment_input::PaymentVoid;
 use contracts::payments::{HotelMethod, Payment, PaymentStatus, VoidPayment};
 use contracts::reservations::{CASH_PAGE_MAX, CashEntry, CashKind, FolioItem, GetCashDay};
-use domain::PaymentId;
+use domain::{Date, Money, PaymentId};
 use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
@@ -35,8 +35,8 @@ pub(super) struct VoidForms {
 #[derive(Serialize)]
 pub(super) struct Count {
     entry: u32,
-    date: String,
-    text: String,
+    date: Date,
+    difference: Money,
 }
 
 /// `None` unless staff has entered the payment, and nothing of it has gone back.
@@ -84,12 +84,9 @@ pub(super) async fn counts(bill: &Bill<'_>, payments: &[Payment]) -> Vec<Count> 
         // The count may have had a small difference of its own.
         let explains = |count: &CashEntry| count.amount.abs_diff(error) < count.amount.unsigned_abs();
         let Some(count) = next_count(bill, voided).await.filter(explains) else { continue };
-        let locale = bill.locale();
-        let day = format::day(locale, count.date);
-        let difference = format::amount(locale, count.amount, count.currency);
         if counts.iter().all(|known| known.entry != count.number) {
-            let text = text!(locale, "desk-count-absorbed", day = day, difference = difference);
-            counts.push(Count { entry: count.number, date: count.date.to_string(), text });
+            let difference = Money::new(count.amount, count.currency);
+            counts.push(Count { entry: count.number, date: count.date, difference });
         }
     }
     counts

@@ -2,14 +2,14 @@
 
 use contracts::payments::{BookedRooms, FindingDetails, ListHotelFindings};
 use contracts::reservations::BookingNumber;
-use domain::ReservationId;
+use domain::{Money, ReservationId};
 use language::Language;
 use serde::Serialize;
 
 use crate::desk::findings;
 use crate::desk::frame::Desk;
 use crate::kit::form::FormState;
-use crate::kit::{Fields, PageContext, PageError, format};
+use crate::kit::{Fields, PageContext, PageError};
 
 pub(super) struct LostBooking {
     id: ReservationId,
@@ -21,7 +21,7 @@ pub(super) struct LostBooking {
 pub(super) struct LostView {
     id: String,
     number: String,
-    paid: Option<String>,
+    paid: Option<Money>,
     held_rooms: Vec<String>,
 }
 
@@ -91,7 +91,7 @@ impl LostBooking {
             id: self.id.to_string(),
             number: BookingNumber::from(self.id).to_string(),
             held_rooms: findings::held_rooms(context, desk, self.held_rooms()),
-            paid: (self.paid() > 0).then(|| format::amount(context.locale, self.paid(), desk.hotel.currency)),
+            paid: (self.paid() > 0).then(|| Money::new(self.paid(), desk.hotel.currency)),
         }
     }
 }

@@ -1,10 +1,12 @@
 //! An offer in the list of a new booking.
 
 use contracts::reservations::{GetOffers, Offer, Quote};
+use domain::Money;
+use protocol::Timestamp;
 use serde::Serialize;
 
 use crate::desk::words;
-use crate::kit::format::{self, amount};
+use crate::kit::format::amount;
 use crate::kit::{PageContext, text};
 
 /// An offer and its request.
@@ -20,11 +22,12 @@ pub(super) struct OfferRow<'a> {
     parts: Vec<(String, u32)>,
     plan: &'a str,
     meals: Option<String>,
-    free_until: Option<String>,
+    free_until: Option<Timestamp>,
+    zone: &'a str,
     payment: String,
     left: u32,
-    total: String,
-    per_night: Option<String>,
+    total: Money,
+    per_night: Option<Money>,
 }
 
 /// Identifies an offer among those for a stay.
@@ -41,7 +44,6 @@ pub(super) fn row<'a>(
     let locale = context.locale;
     let quote = &offer.quote;
     let nights = i64::from(offer.quote.stay.length());
-    let free_until = quote.policy.free_until.filter(|until| *until > context.hotel_now);
     OfferRow {
         id: plans(quote),
         sealed: context.site.dependencies.offers.pack(&SEALED, &(quote.clone(), request.clone())),
@@ -50,14 +52,14 @@ pub(super) fn row<'a>(
         parts: quote.combined.iter().map(|part| (part.rooms_text(), part.guests)).collect(),
         plan: &quote.plan_name,
         meals: quote.meal_plan.map(|meals| guest_texts::meals(locale, meals)),
-        free_until: free_until
-            .map(|until| format::deadline(locale, until, &quote.time_zone, context.hotel_now)),
+        free_until: quote.policy.free_until.filter(|until| *until > context.hotel_now),
+        zone: &quote.time_zone,
         payment: match quote.company_total() {
             0 => words::payment_terms(locale, quote.payment),
             billed => text!(locale, "desk-company-billed", amount = amount(locale, billed, quote.currency)),
         },
         left: offer.rooms_left,
-        total: amount(locale, quote.total, quote.currency),
-        per_night: (nights > 1).then(|| amount(locale, quote.total / nights, quote.currency)),
+        total: Money::new(quote.total, quote.currency),
+        per_night: (nights > 1).then(|| Money::new(quote.total / nights, quote.currency)),
     }
 }

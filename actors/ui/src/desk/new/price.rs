@@ -1,10 +1,10 @@
 //! The total of a new booking, at the price of its offer or at one that staff has agreed.
 
 use contracts::reservations::{AgreedPriceUnit, Quote};
-use domain::TaxAmount;
+use domain::{Date, Money, TaxAmount};
 use serde::Serialize;
 
-use crate::kit::format::{self, amount};
+use crate::kit::format::amount;
 use crate::kit::{Locale, text};
 use crate::parts::party::taxes_at_hotel;
 
@@ -58,12 +58,12 @@ pub(super) fn owed_by_guest(quote: &Quote, agreed: Option<Agreed>, is_day_use: b
 /// The total of the chosen offer.
 #[derive(Serialize)]
 pub(super) struct Total {
-    amount: String,
-    /// [`owed_by_guest`], as a text and in minor units.
-    taken: (String, i64),
+    amount: Money,
+    /// [`owed_by_guest`], as an amount and as the value of a field.
+    taken: (Money, String),
     room: String,
-    from: String,
-    to: String,
+    from: Date,
+    to: Date,
     nights: u32,
     taxes_at_hotel: Vec<String>,
     /// The calculation of an agreed price.
@@ -74,11 +74,11 @@ impl Total {
     pub fn new(locale: Locale, quote: &Quote, agreed: Option<Agreed>, is_day_use: bool) -> Self {
         let taken = owed_by_guest(quote, agreed, is_day_use);
         Self {
-            amount: amount(locale, price(quote, agreed), quote.currency),
-            taken: (amount(locale, taken, quote.currency), taken),
+            amount: Money::new(price(quote, agreed), quote.currency),
+            taken: (Money::new(taken, quote.currency), taken.to_string()),
             room: quote.rooms_text(),
-            from: format::day(locale, quote.stay.check_in()),
-            to: format::day(locale, quote.stay.check_out()),
+            from: quote.stay.check_in(),
+            to: quote.stay.check_out(),
             nights: quote.stay.length(),
             taxes_at_hotel: taxes_at_hotel(locale, due_at_hotel(quote, is_day_use), quote.currency),
             agreed: agreed.map(|agreed| agreed.explain(locale, quote)),
