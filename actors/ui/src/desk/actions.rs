@@ -8,11 +8,12 @@ use contracts::reservations::{
 use domain::{Date, Money};
 use input::{Input, Text};
 use poem::{Response, handler};
+use serde::Serialize;
 
 use super::booking::{MinorUnits, Opened, Posted, StayNumber, departure, final_invoice};
 use super::frame::Desk;
 use super::words;
-use crate::kit::{PageContext, PageError, format, text};
+use crate::kit::{Locale, PageContext, PageError, format, text};
 
 /// The value of the field `action` of a form whose page has shown the warnings.
 pub(super) const ANYWAY: &str = "anyway";
@@ -25,6 +26,44 @@ pub(super) const WITH_INVOICE: &str = "with-invoice";
 
 /// In the order of their buttons, with the primary one last.
 pub(super) const ALL: [DeskAction; 3] = [DeskAction::NoShow, DeskAction::CheckOut, DeskAction::CheckIn];
+
+/// The argument of the macro `act`.
+#[derive(Default, Serialize)]
+pub(super) struct Button {
+    pub href: String,
+    pub label: String,
+    pub kind: &'static str,
+    pub action: &'static str,
+    pub stay: Option<u16>,
+    /// Follows the label for screen readers.
+    pub who: String,
+    pub warnings: Vec<String>,
+}
+
+impl Button {
+    /// `booking` is the address of the booking. Without a `stay`, it is for all.
+    pub fn new(locale: Locale, booking: &str, action: DeskAction, stay: Option<u16>) -> Self {
+        let (key, kind) = match action {
+            DeskAction::CheckIn => ("desk-check-in", ""),
+            DeskAction::CheckOut => ("desk-check-out", ""),
+            DeskAction::NoShow => ("desk-no-show", "quiet"),
+        };
+        Self {
+            href: format!("{booking}/{}", name(action)),
+            label: text!(locale, key),
+            kind,
+            stay,
+            ..Self::default()
+        }
+    }
+
+    /// The same for undoing the action.
+    pub fn undoing(locale: Locale, booking: &str, action: DeskAction, stay: Option<u16>) -> Self {
+        let action = name(action);
+        let label = text!(locale, &format!("desk-undo-{action}"));
+        Self { href: format!("{booking}/undo"), label, kind: "quiet", action, stay, ..Self::default() }
+    }
+}
 
 #[derive(Clone, Input)]
 struct Pressed {
@@ -140,10 +179,8 @@ pub(super) fn due<'a>(
     action: DeskAction,
     named: Option<u16>,
 ) -> Vec<&'a Stay> {
-    let zone = &desk.hotel.time_zone;
     // After midnight, the date is ahead of the business date.
-    let date = format::today_in(context.hotel_now, zone);
-    let time = format::local_time(context.hotel_now, zone);
+    let (date, time) = local_now(context, desk);
     let is_due = |stay: &&Stay| match (action, stay.state) {
         _ if reservation.state != State::Confirmed || named.is_some_and(|named| named != stay.number) => {
             false
@@ -165,9 +202,13 @@ pub(super) fn due<'a>(
 
 /// Whether the time of check-out on this date has come. A stay that is still expected can then only be checked out.
 pub(super) fn is_over(context: &PageContext, desk: &Desk, departure: Date) -> bool {
+    local_now(context, desk) >= (departure, desk.hotel.times.check_out.parts())
+}
+
+/// The date, the hour and the minute at the hotel.
+fn local_now(context: &PageContext, desk: &Desk) -> (Date, (i8, i8)) {
     let zone = &desk.hotel.time_zone;
-    let now = (format::today_in(context.hotel_now, zone), format::local_time(context.hotel_now, zone));
-    now >= (departure, desk.hotel.times.check_out.parts())
+    (format::today_in(context.hotel_now, zone), format::local_time(context.hotel_now, zone))
 }
 
 /// The action that has given a stay its status, if that was on this business date.

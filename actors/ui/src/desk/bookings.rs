@@ -39,22 +39,17 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let coming = BookingFilter { from: Some(desk.today), ..BookingFilter::default() };
     let mut form: Form<BookingFilter> = Form::showing(&context, coming.clone());
     let filter = if FILTERS.iter().any(|name| fields.has(name)) { form.read(&fields) } else { Some(coming) };
-    let mut found = ReservationPage { items: Vec::new(), scanned_to: None };
+    let mut listed = ReservationPage { items: Vec::new(), scanned_to: None };
     if let Some(filter) = filter {
         if fields.has("csv") {
-            let (name, text) = spreadsheets::bookings::csv(
-                context.client(),
-                &desk.call,
-                hotel,
-                &filter,
-                Some(context.locale),
-            )
-            .await?;
+            let file =
+                spreadsheets::bookings::csv(context.client(), &desk.call, hotel, &filter, Some(locale));
+            let (name, text) = file.await?;
             return Ok(context.with_session(Csv { name, bytes: text.into() }.into_response()));
         }
         let request =
             ListHotelReservations { hotel, filter, after: rows::start(&context), limit: LISTED_MAX };
-        found = context.find(&desk.call.masked(), request).await?;
+        listed = context.find(&desk.call.masked(), request).await?;
     }
     // Blocks that have ended are offered too. If there are too many, the oldest are left out.
     let from = form.value.from.unwrap_or(desk.today);
@@ -68,12 +63,12 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     form.offer("/company", [all(locale)].into_iter().chain(companies));
     let blocks = blocks?.into_iter().map(|block| Choice::new(block.id, block.details.name));
     form.offer("/block", [all(locale)].into_iter().chain(blocks));
-    offer_choices(&mut form, locale, &found);
+    offer_choices(&mut form, locale, &listed);
     let query = FILTERS.map(|name| format!("{name}={}", escape(form.typed(&format!("/{name}"))))).join("&");
     let page = BookingsPage {
         form: form.view(),
-        bookings: found.items.iter().map(|(_, one)| BookingRow::new(&context, &desk, one)).collect(),
-        next: found.scanned_to.map(|last| format!("?{query}&{}", rows::after(last))),
+        bookings: listed.items.iter().map(|(_, one)| BookingRow::new(&context, &desk, one)).collect(),
+        next: listed.scanned_to.map(|last| format!("?{query}&{}", rows::after(last))),
     };
     desk.show(&mut context, Section::Bookings, &text!(locale, "desk-bookings"), &page)
 }

@@ -97,7 +97,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let request = GetChartChanges { hotel: desk.hotel.id, nights, since: String::new() };
     let changes = context.client().call(&desk.call, request).await?;
     let today = changes.today;
-    let read = Read::of(&context, &desk, &changes, nights).await?;
+    let contents = Contents::read(&context, &desk, &changes, nights).await?;
     let day = |date: Date| Day {
         date,
         day: date.civil().day(),
@@ -116,8 +116,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         widths: WIDTHS,
         today: today.0 - from.0,
         dates: nights.each().map(day).collect(),
-        has_rooms: !read.chart.rooms.is_empty(),
-        rows: read.rows(&context, &desk, &changes, nights),
+        has_rooms: !contents.chart.rooms.is_empty(),
+        rows: contents.rows(&context, &desk, &changes, nights),
     };
     let title = text!(context.locale, "desk-tape-chart");
     desk.show(&mut context, Section::Chart, &title, &page)
@@ -142,8 +142,8 @@ pub(super) async fn update(mut context: PageContext, fields: Fields) -> Result<R
     if desk.hotel.room_types.iter().any(|one| !one.active && rows.room_types.contains(&one.id)) {
         return Ok(reload);
     }
-    let read = Read::of(&context, &desk, &changes, nights).await?;
-    context.show_part(&read.rows(&context, &desk, &changes, nights))
+    let contents = Contents::read(&context, &desk, &changes, nights).await?;
+    context.show_part(&contents.rows(&context, &desk, &changes, nights))
 }
 
 fn width(fields: &Fields) -> i32 {
@@ -152,14 +152,14 @@ fn width(fields: &Fields) -> i32 {
 }
 
 /// The contents of the rows that [`ChartChanges::rows`] names.
-struct Read {
+struct Contents {
     chart: TapeChart,
     blocks: Vec<Block>,
     listed: Vec<Closure>,
 }
 
-impl Read {
-    async fn of(
+impl Contents {
+    async fn read(
         context: &PageContext,
         desk: &Desk,
         changes: &ChartChanges,
@@ -201,12 +201,12 @@ impl Read {
 /// `None` if the room type has not changed, or is off sale and has nothing to show.
 fn group<'a>(
     context: &PageContext,
-    read: &'a Read,
+    contents: &'a Contents,
     changes: &'a ChartChanges,
     room_type: &'a RoomType,
     nights: Nights,
 ) -> Option<Group<'a>> {
-    let Read { chart, blocks, listed } = read;
+    let Contents { chart, blocks, listed } = contents;
     let bars: Vec<_> = chart.bars.iter().filter(|bar| bar.room_type == room_type.id).collect();
     let room = |RoomStatus { room, condition, .. }: &'a RoomStatus| {
         let stays =
@@ -270,10 +270,6 @@ fn block_lane<'a>(block: &'a Block, room_type: &RoomType, nights: Nights) -> Opt
         nights.each().map(|night| remaining.get(&(room_type.id, night)).copied().unwrap_or(0)).collect();
     let name = block.details.name.as_str();
     let is_tentative = block.details.status == BlockStatus::Tentative;
-    left.iter().any(|rooms| *rooms > 0).then(|| BlockLane {
-        id: block.id.to_string(),
-        name,
-        is_tentative,
-        left,
-    })
+    let has_rooms = left.iter().any(|rooms| *rooms > 0);
+    has_rooms.then(|| BlockLane { id: block.id.to_string(), name, is_tentative, left })
 }

@@ -6,8 +6,9 @@ use contracts::reservations::{
 };
 use serde::Serialize;
 
+use super::actions::{self, Button};
 use super::frame::Desk;
-use super::{actions, words};
+use super::words;
 use crate::kit::format::{self, amount, business_date};
 use crate::kit::{PageContext, text};
 
@@ -53,7 +54,7 @@ pub(super) struct StayRow {
     /// Empty while a button shows the next step.
     word: String,
     pill: &'static str,
-    buttons: Vec<RowButton>,
+    buttons: Vec<Button>,
     link: Option<RowLink>,
 }
 
@@ -63,17 +64,6 @@ struct RowLink {
     href: String,
     label: String,
     opens_panel: bool,
-}
-
-/// The argument of the macro `act`.
-#[derive(Serialize)]
-struct RowButton {
-    href: String,
-    label: String,
-    kind: &'static str,
-    action: &'static str,
-    stay: Option<u16>,
-    who: String,
 }
 
 pub(super) struct Lists<'a> {
@@ -205,8 +195,7 @@ impl Lists<'_> {
                     _ => ("missing-invoice", text!(locale, "desk-issue-invoice")),
                 };
                 let href = format!("{}/{path}", row.href);
-                let button =
-                    RowButton { href, label, kind: "", action: "", stay: None, who: row.name.clone() };
+                let button = Button { href, label, who: row.name.clone(), ..Button::default() };
                 return StayRow { buttons: vec![button], word: String::new(), ..row };
             }
             Some(AuditTask::NoRoom) => RowLink {
@@ -252,9 +241,9 @@ impl Lists<'_> {
             let takes_no_others = action == DeskAction::CheckIn
                 || due.iter().all(|stay| stay.occupant.status == wanted && stay.same_status == due.len());
             (lists_rooms && due.len() > 1 && takes_no_others).then(|| {
-                let button = self.button(&href, action, None, name);
+                let button = Button::new(locale, &href, action, None);
                 let rooms = text!(locale, "rooms", rooms = due.len());
-                RowButton { label: format!("{} · {rooms}", button.label), ..button }
+                Button { label: format!("{} · {rooms}", button.label), who: name.clone(), ..button }
             })
         };
         let has_one_period =
@@ -281,18 +270,12 @@ impl Lists<'_> {
             None => occupant.guest_name.clone(),
         };
         let next = self.next(stay);
-        let mut buttons: Vec<_> =
-            next.iter().map(|action| self.button(&href, *action, number, &who)).collect();
+        let undo = self.reversible(stay).filter(|_| next.is_empty());
+        let buttons = next.iter().map(|action| Button::new(locale, &href, *action, number));
+        let buttons = buttons.chain(undo.map(|action| Button::undoing(locale, &href, action, number)));
+        let buttons = buttons.map(|button| Button { who: who.clone(), ..button }).collect();
         let (word, pill) =
             if next.is_empty() { words::stay_status(locale, occupant.status) } else { (String::new(), "") };
-        buttons.extend(self.reversible(stay).filter(|_| next.is_empty()).map(|action| RowButton {
-            href: format!("{href}/undo"),
-            label: text!(locale, &format!("desk-undo-{}", actions::name(action))),
-            kind: "quiet",
-            action: actions::name(action),
-            stay: number,
-            who,
-        }));
         let doors = next.contains(&DeskAction::CheckIn).then_some(self.doors);
         let warning = doors.and_then(|doors| RoomWarning::of(stay.room_type, stay.room, doors));
         let overstay = (occupant.status == StayStatus::InHouse && stay.last_day < today).then(|| {
@@ -342,30 +325,14 @@ impl Lists<'_> {
         (date == self.desk.today).then_some(action)
     }
 
-    fn button(&self, href: &str, action: DeskAction, stay: Option<u16>, who: &str) -> RowButton {
-        let (key, kind) = match action {
-            DeskAction::CheckIn => ("desk-check-in", ""),
-            DeskAction::CheckOut => ("desk-check-out", ""),
-            DeskAction::NoShow => ("desk-no-show", "quiet"),
-        };
-        let href = format!("{href}/{}", actions::name(action));
-        let label = text!(self.context.locale, key);
-        RowButton { href, label, kind, action: "", stay, who: who.to_owned() }
-    }
-
     fn until(&self, stay: &ListedStay) -> String {
         let locale = self.context.locale;
-        let nights = stay.last_day.0.abs_diff(stay.check_in.0);
         let last_day = format::day_month(locale, stay.last_day);
         if stay.booking.is_day_use {
             return text!(locale, "desk-day-use-date", arrive = last_day);
         }
-        text!(
-            locale,
-            "desk-nights-until",
-            nights = text!(locale, "nights", nights = nights),
-            last_day = last_day
-        )
+        let nights = text!(locale, "nights", nights = stay.last_day.0.abs_diff(stay.check_in.0));
+        text!(locale, "desk-nights-until", nights = nights, last_day = last_day)
     }
 
     fn href(&self, stay: &ListedStay) -> String {

@@ -54,8 +54,8 @@ pub(super) async fn find(mut context: PageContext, fields: Fields) -> Result<Res
     let locale = context.locale;
     // An id opens the booking, also one that was never confirmed.
     if let Ok(reservation) = q.to_lowercase().parse::<ReservationId>()
-        && let Ok(found) = context.attempt(&desk.call.masked(), GetReservation { reservation }).await?
-        && found.hotel == hotel
+        && let Ok(booking) = context.attempt(&desk.call.masked(), GetReservation { reservation }).await?
+        && booking.hotel == hotel
     {
         return Ok(context.redirect(&desk.href(&format!("/bookings/{reservation}"))));
     }
@@ -70,14 +70,10 @@ pub(super) async fn find(mut context: PageContext, fields: Fields) -> Result<Res
         RegisteredPage::default()
     };
     let request = ListGuests { hotel, text: q.clone(), after, limit: FOUND_MAX, with_reservations };
-    let found = context.find(&desk.call.masked(), request).await?;
+    let matches = context.find(&desk.call.masked(), request).await?;
     let number = q.parse::<BookingNumber>().ok();
-    let numbered: Vec<_> = found
-        .reservations
-        .iter()
-        .map(|one| one.id)
-        .filter(|id| number == Some(BookingNumber::from(*id)))
-        .collect();
+    let ids = matches.reservations.iter().map(|one| one.id);
+    let numbered: Vec<_> = ids.filter(|id| number == Some(BookingNumber::from(*id))).collect();
     if let [reservation] = numbered.as_slice() {
         return Ok(context.redirect(&desk.href(&format!("/bookings/{reservation}"))));
     }
@@ -99,10 +95,10 @@ pub(super) async fn find(mut context: PageContext, fields: Fields) -> Result<Res
     let page = FindPage {
         has_more_registered: registered.next.is_some(),
         registered: registered.items.into_iter().map(person).collect(),
-        bookings: found.reservations.iter().map(|one| BookingRow::new(&context, &desk, one)).collect(),
-        guests: found.items.iter().map(|record| GuestRow::new(locale, &desk, record)).collect(),
-        has_stopped: found.next.is_some() && found.items.len() < FOUND_MAX as usize,
-        next: found.next.map(next),
+        bookings: matches.reservations.iter().map(|one| BookingRow::new(&context, &desk, one)).collect(),
+        guests: matches.items.iter().map(|record| GuestRow::new(locale, &desk, record)).collect(),
+        has_stopped: matches.next.is_some() && matches.items.len() < FOUND_MAX as usize,
+        next: matches.next.map(next),
         q,
     };
     desk.show(&mut context, Section::Guests, &title, &page)

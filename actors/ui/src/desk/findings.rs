@@ -115,7 +115,7 @@ pub(super) async fn refund(mut context: PageContext, fields: Fields) -> Result<R
     let check = CheckRefund { payment, amount: None, method: None, expect: None };
     let checked = context.client().call(&desk.call, check).await;
     let finding = context.attempt(&desk.call, GetFinding { payment }).await?;
-    let is_open = |found: Finding| found.kind == FindingKind::BookingLost && found.outcome.is_none();
+    let is_open = |finding: Finding| finding.kind == FindingKind::BookingLost && finding.outcome.is_none();
     if !finding.is_ok_and(|details| is_open(details.finding)) {
         return Ok(settled(&mut context, &desk));
     }

@@ -14,11 +14,11 @@ pub(super) async fn read(
     desk: &Desk,
     ids: &[ReservationId],
 ) -> BTreeMap<ReservationId, Reservation> {
-    let mut found = BTreeMap::new();
+    let mut bookings = BTreeMap::new();
     for some in ids.chunks(GetReservations::IDS_MAX) {
         let request = GetReservations { hotel: desk.hotel.id, ids: some.to_vec() };
         let read = context.client().call(&desk.call.masked(), request).await.into_iter().flatten();
-        found.extend(read.filter(|one| one.booker.erased_at.is_none()).map(|one| (one.id, one)));
+        bookings.extend(read.filter(|one| one.booker.erased_at.is_none()).map(|one| (one.id, one)));
     }
-    found
+    bookings
 }

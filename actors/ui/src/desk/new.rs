@@ -200,13 +200,11 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
             taken.is_none_or(|taken| taken == owed_by_guest(quote, agreed, is_day_use).to_string())
         });
         let reason = stay.value.override_reason.clone();
+        let not_booked = text!(locale, "desk-room-not-booked");
         let paid = lost.as_ref().map_or(0, LostBooking::paid);
         if quote.as_ref().is_some_and(|quote| owed_by_guest(quote, agreed, is_day_use) < paid) {
             let amount = format::amount(locale, paid, desk.hotel.currency);
-            form.fail(
-                text!(locale, "desk-room-not-booked"),
-                text!(locale, "desk-finding-paid", amount = amount),
-            );
+            form.fail(not_booked, text!(locale, "desk-finding-paid", amount = amount));
         } else if let Some(quote) = quote {
             let booked = book(&mut context, &desk, &mut form, &mut portal, quote, reason, paid > 0);
             if let Some(booked) = booked.await? {
@@ -214,18 +212,17 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
             }
         } else if current.is_some() {
             form.fail(text!(locale, "desk-price-changed"), text!(locale, "desk-check-new-price"));
-        } else if let Some(failure) = stay.view().failure {
-            form.fail(text!(locale, "desk-room-not-booked"), failure.text);
         } else {
-            form.fail(text!(locale, "desk-room-not-booked"), text!(locale, "desk-rate-required"));
+            let why = stay.view().failure.map(|failure| failure.text);
+            form.fail(not_booked, why.unwrap_or_else(|| text!(locale, "desk-rate-required")));
         }
     }
 
     let room_type = room.map(|room| room.room_type).or(fields.one::<RoomTypeId, _>("room_type"));
     let in_room = quotes().find(|quote| room_type == Some(quote.room_type));
     // A room that staff has not chosen follows the number of guests.
-    let follows = is_suggested && is_other_party && !is_submitted;
-    let chosen = current.filter(|_| !follows).or(in_room).or(quotes().next());
+    let is_suggested_anew = is_suggested && is_other_party && !is_submitted;
+    let chosen = current.filter(|_| !is_suggested_anew).or(in_room).or(quotes().next());
     let extras = desk.hotel.optional_extras().map(|extra| ExtraField {
         id: extra.id.to_string(),
         name: &extra.name,
@@ -283,12 +280,12 @@ async fn offers(
 ) -> Result<Vec<Offer>, PageError> {
     let Some(request) = request else { return Ok(Vec::new()) };
     let attempts = &context.site.dependencies.attempts;
-    let found =
+    let offered =
         visitor::promo_codes::offers(context.client(), &desk.call, attempts, context.address, request);
-    let why = match found.await {
+    let why = match offered.await {
         Err(AttemptRefused::TooEarly(_)) => text!(context.locale, "desk-too-many-codes"),
         Ok(Err(Failure::Refused(refusal))) => words::refusal(context, &refusal),
-        found => return Ok(found??.offers),
+        offered => return Ok(offered??.offers),
     };
     form.fail(text!(context.locale, "desk-no-rooms-for-stay"), why);
     Ok(Vec::new())
@@ -313,7 +310,6 @@ async fn book(
     }
     let payment = payment::chosen(context, &desk.hotel, &booking.payment)?;
     let email = booking.email.as_deref().map(domain::email::readable);
-    let name = |line: &str| Some(line.trim().to_owned()).filter(|name| !name.is_empty());
     let agreed_price = booking.agreed().map(|agreed| agreed.of_rooms(&quote));
     let command = BookForGuest {
         quote,
@@ -333,7 +329,7 @@ async fn book(
             enquiry: booking.enquiry,
         },
         details: GuestDetails { language: booking.language, ..GuestDetails::default() },
-        guest_names: booking.guest_names.lines().map(name).collect(),
+        guest_names: words::read_names(&booking.guest_names),
         agreed_price,
         override_reason,
         is_day_use: booking.day_use,
@@ -389,15 +385,12 @@ async fn book(
         _ if booked.correspondence.has_unsent_mail => ("heed", text!(locale, "desk-mail-held-back")),
         true if has_payment(context, desk, &booked).await => ("", text!(locale, "desk-booking-paid")),
         true => ("heed", text!(locale, "desk-slow-answer")),
-        false if booked.payment_request().is_some() => super::words::mailed(
-            context,
-            booked.booker.guest.email.as_deref().unwrap_or_default(),
-            text!(locale, "desk-payment-link-sent"),
-        ),
+        false if booked.payment_request().is_some() => {
+            words::mailed(context, words::email(&booked), text!(locale, "desk-payment-link-sent"))
+        }
         false => ("", String::new()),
     };
-    context.flash(tone, format!("{confirmed} {more}").trim_end());
-    Ok(Some(context.redirect(&href)))
+    Ok(Some(context.redirect_with(&href, tone, format!("{confirmed} {more}").trim_end())))
 }
 
 /// Waits for the payment, so that the next page has its receipt. It is recorded whether or not anyone waits.

@@ -71,8 +71,10 @@ impl OtherTasks {
                 || matches!(connection, Some(Err(Failure::Unavailable(_)))),
             findings: findings.unwrap_or_default(),
             has_failing_stripe: bank.is_ok_and(|bank| bank.is_failing),
-            has_failing_connection: connection.and_then(Result::ok).is_some_and(|found| {
-                found.failure.is_some() && found.mapping.is_some() && found.state != ConnectionState::Off
+            has_failing_connection: connection.and_then(Result::ok).is_some_and(|connection| {
+                connection.failure.is_some()
+                    && connection.mapping.is_some()
+                    && connection.state != ConnectionState::Off
             }),
         }
     }
@@ -178,7 +180,7 @@ pub(super) async fn view(lists: &Lists<'_>, day: &Day, others: &OtherTasks) -> R
         overbookings: overbooked_periods(audit).into_iter().map(period).collect(),
         faults: faults.collect(),
         feeds,
-        findings: others.findings.iter().map(|found| findings::view(context, desk, found)).collect(),
+        findings: others.findings.iter().map(|details| findings::view(context, desk, details)).collect(),
         lists: of_kinds.filter(|list| list.count > 0).collect(),
     })
 }

@@ -142,17 +142,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let (sums, lists) = sections(&rows, &day, date);
     let clock = super::clock::view(&context, &desk);
     let day_end = desk.hotel.times.day_end.to_string();
-    let page = TodayPage {
-        day: DayChoice::new(&context, &desk, date),
-        clock,
-        done,
-        tasks,
-        problems,
-        day_end,
-        sums,
-        lists,
-        free,
-    };
+    let day = DayChoice::new(&context, &desk, date);
+    let page = TodayPage { day, clock, done, tasks, problems, day_end, sums, lists, free };
     let title = if is_today { text!(locale, "desk-today") } else { format::day(locale, date) };
     desk.show(&mut context, Section::Today, &title, &page)
 }
@@ -207,8 +198,8 @@ fn sections(lists: &Lists<'_>, day: &Day, date: Date) -> ([Sum; 3], Vec<StayList
 /// The reservation whose button has led here.
 async fn acted_on(context: &PageContext, desk: &Desk, fields: &Fields) -> Option<Reservation> {
     let reservation = fields.one::<ReservationId, _>("done")?;
-    let found = context.client().call(&desk.call.masked(), GetReservation { reservation }).await.ok()?;
-    (found.hotel == desk.hotel.id).then_some(found)
+    let read = context.client().call(&desk.call.masked(), GetReservation { reservation }).await;
+    read.ok().filter(|reservation| reservation.hotel == desk.hotel.id)
 }
 
 /// The free rooms of each room type on sale, from a date on.
@@ -216,15 +207,14 @@ async fn free_rooms(context: &PageContext, desk: &Desk, date: Date) -> FreeRooms
     let nights = Nights { from: date, to: date.plus_days(NIGHTS - 1) };
     let read = desk.hotel.room_types.iter().filter(|room| room.active).map(async |room| {
         let request = GetCalendar { hotel: desk.hotel.id, room_type: room.id, nights };
-        let found = context.client().call(&desk.call, request).await.ok()?;
-        Some((room, found))
+        Some((room, context.client().call(&desk.call, request).await.ok()?))
     });
-    let found: Vec<_> = join_all(read).await.into_iter().flatten().collect();
+    let calendars: Vec<_> = join_all(read).await.into_iter().flatten().collect();
     let cell = |room: &RoomType, (_, night, _): &CalendarNight| FreeNight {
         free: i64::from(night.rooms.unwrap_or(room.rooms)) - i64::from(night.taken),
         closed: night.stop_sell,
     };
-    let rows = found.iter().map(|(room, nights)| FreeRow {
+    let rows = calendars.iter().map(|(room, nights)| FreeRow {
         name: room.name.clone(),
         nights: nights.iter().map(|night| cell(room, night)).collect(),
     });

@@ -151,6 +151,11 @@ pub(super) fn read_ages(text: &str) -> Vec<u8> {
     parts.map(|part| part.parse().unwrap_or(u8::MAX)).collect()
 }
 
+/// Reads a line for each room. An empty one leaves its room without a name.
+pub(super) fn read_names(text: &str) -> Vec<Option<String>> {
+    text.lines().map(|line| Some(line.trim().to_owned()).filter(|name| !name.is_empty())).collect()
+}
+
 /// The name of a language: in English for those who read that, and otherwise in itself.
 pub(super) fn language(locale: Locale, language: Language) -> &'static str {
     if locale.language == Language::English { language.english_name() } else { language.name() }

@@ -6,7 +6,8 @@ use contracts::reservations::{
 use serde::Serialize;
 
 use super::{Opened, final_invoice};
-use crate::desk::{actions, words};
+use crate::desk::actions::{self, Button};
+use crate::desk::words;
 use crate::kit::text;
 
 pub(in crate::desk) struct Actions<'a> {
@@ -20,19 +21,6 @@ pub(super) struct NextActions {
     buttons: Vec<Button>,
     warnings: Vec<String>,
     overstays: Vec<Overstay>,
-}
-
-/// The argument of the macro `act`.
-#[derive(Default, Serialize)]
-pub(super) struct Button {
-    href: String,
-    label: String,
-    kind: &'static str,
-    action: &'static str,
-    stay: Option<u16>,
-    /// Follows the label for screen readers.
-    who: String,
-    warnings: Vec<String>,
 }
 
 #[derive(Serialize)]
@@ -70,7 +58,7 @@ impl Actions<'_> {
 
     /// If the next action is a check-out with nothing left to pay, the primary button issues the invoices too.
     fn offer_invoice(&self, buttons: &mut Vec<Button>) {
-        let href = self.href(actions::name(DeskAction::CheckOut));
+        let href = self.check_out_href();
         let Some(plain) = buttons.last_mut().filter(|last| last.href == href && last.warnings.is_empty())
         else {
             return;
@@ -132,29 +120,24 @@ impl Actions<'_> {
     }
 
     fn button(&self, wanted: DeskAction, stays: &[&Stay], stay: Option<u16>) -> Button {
-        let (key, anyway) = match wanted {
-            DeskAction::CheckIn if self.opened.desk.today < stays[0].check_in() => {
-                ("desk-check-in-early", "desk-check-in-early-anyway")
-            }
-            DeskAction::CheckIn => ("desk-check-in", "desk-check-in-anyway"),
-            DeskAction::CheckOut => ("desk-check-out", "desk-check-out-anyway"),
-            DeskAction::NoShow => ("desk-no-show", "desk-no-show"),
-        };
         let locale = self.opened.locale();
-        let href = self.href(actions::name(wanted));
+        let plain = Button::new(locale, &self.opened.href(), wanted, stay);
         let warnings = actions::warnings(self.opened, wanted, stays, self.doors);
-        let (label, kind, action) = match text!(locale, key) {
-            label if wanted == DeskAction::NoShow => (label, "quiet", ""),
-            label if warnings.is_empty() => (label, "", ""),
-            _ => (text!(locale, anyway), "second", actions::ANYWAY),
+        let is_early = self.opened.desk.today < stays[0].check_in();
+        let (key, kind, action) = match (wanted, warnings.is_empty()) {
+            (DeskAction::CheckIn, true) if is_early => ("desk-check-in-early", "", ""),
+            (DeskAction::NoShow, _) | (_, true) => return plain,
+            (DeskAction::CheckIn, false) if is_early => {
+                ("desk-check-in-early-anyway", "second", actions::ANYWAY)
+            }
+            (DeskAction::CheckIn, false) => ("desk-check-in-anyway", "second", actions::ANYWAY),
+            (DeskAction::CheckOut, false) => ("desk-check-out-anyway", "second", actions::ANYWAY),
         };
-        Button { href, label, kind, action, stay, who: String::new(), warnings }
+        Button { label: text!(locale, key), kind, action, warnings, ..plain }
     }
 
     fn undo(&self, action: DeskAction, stay: Option<u16>) -> Button {
-        let action = actions::name(action);
-        let label = text!(self.opened.locale(), &format!("desk-undo-{action}"));
-        Button { href: self.href("undo"), label, kind: "quiet", action, stay, ..Button::default() }
+        Button::undoing(self.opened.locale(), &self.opened.href(), action, stay)
     }
 
     /// The notice of the last action, which was for this stay or for all. Today shows it too.
@@ -201,19 +184,12 @@ impl Actions<'_> {
         let overstay = |stay: Option<u16>, count: u32| {
             let late = text!(locale, "desk-overstay", nights = text!(locale, "nights", nights = count));
             let own = stay.map(|stay| format!("&stay={stay}")).unwrap_or_default();
-            let href = self.href("check-out");
+            let (href, action) = (self.check_out_href(), actions::KEEP_PRICE);
             let label = text!(locale, "desk-overstay-keep-price");
             Overstay {
                 text: format!("{}: {late}", self.name(stay)),
                 extend: (!reservation.terms.is_day_use).then(|| format!("check_out={}{own}", desk.today)),
-                check_out: Button {
-                    href,
-                    label,
-                    kind: "second",
-                    action: actions::KEEP_PRICE,
-                    stay,
-                    ..Button::default()
-                },
+                check_out: Button { href, label, kind: "second", action, stay, ..Button::default() },
             }
         };
         let late: Vec<_> = reservation.stays.iter().filter(|stay| nights(stay) > 0).collect();
@@ -227,7 +203,7 @@ impl Actions<'_> {
         words::subject(self.opened.locale(), &self.opened.reservation, stay, &self.doors.rooms)
     }
 
-    fn href(&self, path: &str) -> String {
-        format!("{}/{path}", self.opened.href())
+    fn check_out_href(&self) -> String {
+        format!("{}/{}", self.opened.href(), actions::name(DeskAction::CheckOut))
     }
 }

@@ -7,8 +7,9 @@ use input::{Input, Text};
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::next::{Actions, Button};
+use super::next::Actions;
 use super::{Link, Opened, departure, moves, price};
+use crate::desk::actions::Button;
 use crate::desk::words;
 use crate::kit::{Form, FormView, PageError, template, text};
 use crate::parts::party;

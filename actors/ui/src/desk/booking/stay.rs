@@ -17,7 +17,7 @@ use serde::{Deserialize, Serialize};
 
 use super::price::{self, Cost};
 use super::{Link, Opened, cancel, departure, moves, rooms};
-use crate::desk::words::{self, read_ages};
+use crate::desk::words;
 use crate::kit::form::FormState;
 use crate::kit::{Fields, Form, FormView, PageError, format, template, text};
 use crate::parts::extras::{self, ExtraField};
@@ -142,7 +142,7 @@ async fn page(opened: &Opened, adds: bool) -> Result<Response, PageError> {
     let mut request = form.read(&fields).and_then(|wanted| {
         let dates = StayDates::new(wanted.check_in, wanted.check_out);
         let stay = dates.map_err(|why| form.reject("/check_out", wording::for_staff(locale, &why))).ok()?;
-        let children = Some(read_ages(&wanted.children));
+        let children = Some(words::read_ages(&wanted.children));
         Some(GetOffers { stay, guests: wanted.guests, rooms: wanted.rooms, children, ..start.clone() })
     });
     if let Some(request) = request.as_mut().filter(|_| !adds) {
@@ -291,12 +291,9 @@ async fn row(
         }
     };
     let changed = quote.changed_room.and(quote.changed_parts().next()).unwrap_or(&quote);
+    let sealed = (quote.clone(), request.clone(), reservation.version, pricing);
     Ok(OfferRow {
-        sealed: context
-            .site
-            .dependencies
-            .offers
-            .pack(&SEALED, &(quote.clone(), request.clone(), reservation.version, pricing)),
+        sealed: context.site.dependencies.offers.pack(&SEALED, &sealed),
         room: changed.rooms_text(),
         plan: changed.plan_name.clone(),
         cost,
@@ -319,8 +316,7 @@ async fn send(
     let reservation = before.id;
     let expect = Some(version);
     if request.change_of.is_none() {
-        let name = |line: &str| Some(line.trim().to_owned()).filter(|name| !name.is_empty());
-        let guest_names = form.value.guest_names.lines().map(name).collect();
+        let guest_names = words::read_names(&form.value.guest_names);
         let added = opened.send(form, AddStays { reservation, quote, guest_names, expect }).await?;
         return Ok(added.map(|_| ("", text!(locale, "desk-room-added"))));
     }

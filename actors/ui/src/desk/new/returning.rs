@@ -87,12 +87,9 @@ async fn search(context: &PageContext, desk: &Desk, form: &FormState) -> Result<
     // One Latin letter would find any guest.
     let texts =
         ["/email", "/phone", "/name"].map(|path| Some(form.typed(path)).filter(|text| text.len() > 1));
-    let found = guests::search(context, desk, &texts.map(Option::unwrap_or_default), FOUND_MAX).await?;
-    Ok(found
-        .iter()
-        .take(FOUND_MAX as usize)
-        .map(|record| GuestRow::new(context.locale, desk, record))
-        .collect())
+    let records = guests::search(context, desk, &texts.map(Option::unwrap_or_default), FOUND_MAX).await?;
+    let records = records.iter().take(FOUND_MAX as usize);
+    Ok(records.map(|record| GuestRow::new(context.locale, desk, record)).collect())
 }
 
 fn fill(form: &mut FormState, details: &ContactDetails) {

@@ -104,8 +104,8 @@ impl Stay {
             return Err(text!(locale, "desk-arrival-too-long-ago", days = LATE_ENTRY_DAYS.unsigned_abs()));
         }
         let choice = |line: &Line| {
-            let found = rates(&desk.hotel).find(|(_, plan)| Some(plan.id) == line.rate);
-            let (room, plan) = found.ok_or_else(|| text!(locale, "desk-rate-required"))?;
+            let rate = rates(&desk.hotel).find(|(_, plan)| Some(plan.id) == line.rate);
+            let (room, plan) = rate.ok_or_else(|| text!(locale, "desk-rate-required"))?;
             let rooms = line.rooms;
             let children = read_ages(&line.children);
             let guests = line.guests.unwrap_or(rooms * u32::from(room.sleeps.min(2)) + children.len() as u32);
@@ -122,20 +122,13 @@ impl Stay {
             (_, max) => Err(text!(locale, "desk-extra-quantity", extra = &extra.name, max = max)),
         };
         Ok(GetOffers {
-            hotel: desk.hotel.id,
-            stay,
-            guests: self.guests,
-            rooms: self.rooms,
             children: Some(read_ages(&self.children)),
-            change_of: None,
             promo_code: self.promo_code,
             extras: Some(desk.hotel.optional_extras().map(extra).collect::<Result<_, _>>()?),
             chosen_rooms,
-            changed_room: None,
             company: self.company,
-            block: None,
             overrides_restrictions: self.override_reason.is_some(),
-            includes_sold_out: false,
+            ..GetOffers::new(desk.hotel.id, stay, self.guests, self.rooms)
         })
     }
 }
