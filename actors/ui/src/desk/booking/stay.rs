@@ -125,7 +125,7 @@ async fn add_room(opened: Opened) -> Result<Response, PageError> {
 }
 
 async fn page(opened: &Opened, adds: bool) -> Result<Response, PageError> {
-    let Opened { context, fields, desk, reservation } = opened;
+    let Opened { context, desk, reservation, .. } = opened;
     let link = opened.link()?;
     let own = opened.stay(&link)?.filter(|_| reservation.stays.len() > 1);
     let locale = context.locale;
