@@ -174,11 +174,8 @@ pub(super) const fn name(action: DeskAction) -> &'static str {
 
 /// The stays for which the time of an action has come: of all, or of the one that is `named`. An early departure and an overstay
 /// need a choice first.
-pub(super) fn due<'a>(
-    Opened { context, desk, reservation, .. }: &'a Opened,
-    action: DeskAction,
-    named: Option<u16>,
-) -> Vec<&'a Stay> {
+pub(super) fn due(opened: &Opened, action: DeskAction, named: Option<u16>) -> Vec<&Stay> {
+    let Opened { context, desk, reservation, .. } = opened;
     // After midnight, the date is ahead of the business date.
     let (date, time) = local_now(context, desk);
     let is_due = |stay: &&Stay| match (action, stay.state) {

@@ -67,8 +67,8 @@ pub(super) fn add_to(routes: Route) -> Route {
     subjects
         .into_iter()
         .fold(routes, |routes, add_to| add_to(routes))
-        .at("/desk/:hotel/bookings/:reservation/company", get_and_post(company::choose))
         .at("/desk/:hotel/bookings/:reservation", get(show))
+        .at("/desk/:hotel/bookings/:reservation/company", get_and_post(company::choose))
         .at("/desk/:hotel/bookings/:reservation/portal", get_and_post(portal::edit))
         .at("/desk/:hotel/bookings/:reservation/registration", get_and_post(registration::show))
 }
@@ -97,7 +97,7 @@ struct BookingPage<'a> {
     mails: mails::Mails<'a>,
     bill: bill::BillView<'a>,
     terms: collection::TermsView,
-    guest: guest::GuestView,
+    guest: guest::GuestView<'a>,
     company: company::CompanyView,
 }
 
@@ -224,7 +224,7 @@ fn head(opened: &Opened) -> Head {
     }
 }
 
-fn details<'a>(Opened { context, desk, reservation, .. }: &'a Opened) -> Details<'a> {
+fn details(Opened { context, desk, reservation, .. }: &Opened) -> Details<'_> {
     let locale = context.locale;
     let details = &reservation.booker.details;
     let hotel = HotelView {

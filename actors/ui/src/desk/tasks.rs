@@ -43,7 +43,9 @@ pub(super) const KINDS: [TaskKind; 17] = [
 ];
 
 /// The tasks that are not in the night audit, because other services have them.
+#[derive(Serialize)]
 pub(super) struct OtherTasks {
+    #[serde(skip)]
     findings: Vec<FindingDetails>,
     has_failing_stripe: bool,
     has_failing_connection: bool,
@@ -101,9 +103,8 @@ impl OtherTasks {
 #[derive(Serialize)]
 pub(super) struct Tasks {
     count: usize,
-    is_incomplete: bool,
-    has_failing_stripe: bool,
-    has_failing_connection: bool,
+    #[serde(flatten)]
+    others: OtherTasks,
     loss: Option<Checklist>,
     untaxed_from: Option<Date>,
     /// Each room type that sells more rooms than it has numbered: its name, and the two numbers.
@@ -137,7 +138,7 @@ struct OpenFault {
     is_out_of_order: bool,
 }
 
-pub(super) async fn view(lists: &Lists<'_>, day: &Day, others: &OtherTasks) -> Result<Tasks, PageError> {
+pub(super) async fn view(lists: &Lists<'_>, day: &Day, others: OtherTasks) -> Result<Tasks, PageError> {
     let context = lists.context;
     let desk = lists.desk;
     let audit = &day.audit;
@@ -168,9 +169,6 @@ pub(super) async fn view(lists: &Lists<'_>, day: &Day, others: &OtherTasks) -> R
     });
     Ok(Tasks {
         count: others.count_with(audit),
-        is_incomplete: others.is_incomplete,
-        has_failing_stripe: others.has_failing_stripe,
-        has_failing_connection: others.has_failing_connection,
         untaxed_from: audit.untaxed_from,
         missing_doors: audit.missing_doors.iter().filter_map(missing_doors).collect(),
         loss,
@@ -182,6 +180,7 @@ pub(super) async fn view(lists: &Lists<'_>, day: &Day, others: &OtherTasks) -> R
         feeds,
         findings: others.findings.iter().map(|details| findings::view(context, desk, details)).collect(),
         lists: of_kinds.filter(|list| list.count > 0).collect(),
+        others,
     })
 }
 

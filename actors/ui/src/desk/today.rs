@@ -138,7 +138,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         desk = opened.desk;
     }
     let rows = Lists { context: &context, desk: &desk, doors: &doors };
-    let tasks = if is_today { Some(tasks::view(&rows, &day, &others).await?) } else { None };
+    let tasks = if is_today { Some(tasks::view(&rows, &day, others).await?) } else { None };
     let (sums, lists) = sections(&rows, &day, date);
     let clock = super::clock::view(&context, &desk);
     let day_end = desk.hotel.times.day_end.to_string();

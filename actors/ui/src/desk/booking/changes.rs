@@ -86,7 +86,6 @@ async fn add_note(Posted(opened): Posted) -> Result<Response, PageError> {
 #[handler]
 async fn send_mail(Posted(opened): Posted) -> Result<Response, PageError> {
     let sent = opened.call(SendLink { reservation: opened.reservation.id, expect: None }).await;
-    opened.report_mail(
-        sent.map(|sent| text!(opened.locale(), "desk-confirmation-sent", email = words::email(&sent))),
-    )
+    let done = sent.map(|sent| text!(opened.locale(), "desk-confirmation-sent", email = words::email(&sent)));
+    opened.report_mail(done)
 }

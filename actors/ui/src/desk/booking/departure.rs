@@ -1,7 +1,7 @@
 //! An early departure: its fees to choose from, each with the amount that it leaves to pay or to refund.
 
 use contracts::reservations::{CheckOut, FolioItem, Payer, Reservation, Stay, StayState};
-use domain::Money;
+use domain::{Date, Money};
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -14,7 +14,9 @@ struct DeparturePage {
     link: Link,
     form: FormView,
     rooms: Vec<String>,
-    nights_left: String,
+    /// The first night that is given up, and the price of all of them.
+    date: Date,
+    whole: Money,
     /// Each fee in minor units, with its words. That of the policy is the first.
     choices: Vec<(i64, String)>,
 }
@@ -91,12 +93,12 @@ pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
     }
     let doors = desk.rooms_of(context, reservation).await?.rooms;
     let title = opened.title("desk-early-departure", link.stay).await?;
-    let day = format::day(locale, date);
     let page = DeparturePage {
         link,
         form: Form::<Link>::new(context).view(),
         rooms: stays.iter().map(|stay| words::room_name(locale, reservation, stay, &doors)).collect(),
-        nights_left: text!(locale, "desk-remaining-nights-cost", date = day, amount = opened.price(whole)),
+        date,
+        whole: Money::new(whole, reservation.currency),
         choices,
     };
     opened.show(&title, &page)

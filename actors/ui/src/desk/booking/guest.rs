@@ -1,6 +1,6 @@
 //! The guest on the page of a booking: the contact details, and the notes and earlier stays from the guest's record.
 
-use contracts::reservations::{GetGuest, ListGuestReservations, Reservation, Status};
+use contracts::reservations::{GetGuest, Guest, ListGuestReservations, Reservation, Status};
 use serde::Serialize;
 
 use super::Opened;
@@ -11,10 +11,9 @@ use crate::kit::PageError;
 const READ_MAX: u32 = 20;
 
 #[derive(Serialize)]
-pub(super) struct GuestView {
+pub(super) struct GuestView<'a> {
     name: String,
-    phone: Option<String>,
-    email: Option<String>,
+    contact: &'a Guest,
     record: Option<RecordView>,
     /// The address of the page and the name of each guest of a room who has a record of their own.
     in_rooms: Vec<(String, String)>,
@@ -32,7 +31,7 @@ struct RecordView {
     notes: Vec<String>,
 }
 
-pub(super) async fn view(opened: &Opened) -> Result<GuestView, PageError> {
+pub(super) async fn view(opened: &Opened) -> Result<GuestView<'_>, PageError> {
     let Opened { context, desk, reservation, .. } = opened;
     let mut in_rooms: Vec<(String, String)> = Vec::new();
     for stay in reservation.stays.iter().filter(|stay| stay.guest_id != reservation.booker.guest_id) {
@@ -43,8 +42,7 @@ pub(super) async fn view(opened: &Opened) -> Result<GuestView, PageError> {
     }
     Ok(GuestView {
         name: guest_texts::guest_name(context.locale, &reservation.booker.guest.name),
-        phone: reservation.booker.guest.phone.clone(),
-        email: reservation.booker.guest.email.clone(),
+        contact: &reservation.booker.guest,
         record: record(opened).await?,
         in_rooms,
     })

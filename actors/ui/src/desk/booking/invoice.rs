@@ -264,19 +264,11 @@ async fn cancel(opened: Opened) -> Result<Response, PageError> {
     let InvoiceToCancel { action: invoice } = opened.button()?;
     let back = opened.tab_href(opened.tab()?.payer);
     let note = opened.call(IssueCreditNote { invoice, expect: None }).await;
-    report_credit_note(&opened, note, &back)
+    opened.report_at(note.map(|note| credit_note_issued(&opened, &note)), &back)
 }
 
-fn report_credit_note(
-    opened: &Opened,
-    note: Result<InvoiceStatus, Failure<Refusal>>,
-    back: &str,
-) -> Result<Response, PageError> {
-    let number = note.map(|note| note.invoice.content.number);
-    opened.report_at(
-        number.map(|number| text!(opened.locale(), "desk-credit-note-issued", number = number)),
-        back,
-    )
+fn credit_note_issued(opened: &Opened, note: &InvoiceStatus) -> String {
+    text!(opened.locale(), "desk-credit-note-issued", number = &note.invoice.content.number)
 }
 
 /// The action of the task for an outdated invoice: cancels a guest's, and leads to the new one.
@@ -298,5 +290,5 @@ async fn correct(Posted(opened): Posted) -> Result<Response, PageError> {
     };
     let note = opened.call(IssueCreditNote { invoice: invoiced.invoice.id, expect: None }).await;
     let payer = note.as_ref().map_or_else(|_| reservation.payer_of_invoice(invoiced), |note| note.payer);
-    report_credit_note(&opened, note, &href(&opened, payer))
+    opened.report_at(note.map(|note| credit_note_issued(&opened, &note)), &href(&opened, payer))
 }
