@@ -89,7 +89,9 @@ impl Mailer {
             let built = message.map(|message| self.build(message)).transpose().map_err(failed)?;
             match (&*self.backend, message) {
                 (Backend::Smtp(transport), _) => transport.try_out(built.as_ref()).await,
-                (Backend::Directory(_), Some(message)) => self.attempt(message).await.map_err(failed),
+                (Backend::Directory(_), Some(message)) => {
+                    self.attempt(message).await.map_err(|unsent| failed(unsent.error))
+                }
                 (Backend::Directory(_), None) => Ok(()),
             }
         })

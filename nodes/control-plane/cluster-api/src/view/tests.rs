@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::SystemTime;
 
-use replica::{NodeInfo, NodeStatus};
+use replica::{NodeInfo, NodeStatus, QuarantineCause};
 
 use super::*;
 
@@ -228,12 +228,18 @@ fn what_a_service_reports_needs_attention() {
 
 #[test]
 fn a_replica_that_has_stopped_for_a_full_disk_is_not_damaged() {
-    for (why, is_damage) in [
-        ("the store failed: I/O error: No space left on device (os error 28)", false),
-        ("corrupt: a row", true),
+    for (why, cause, is_damage) in [
+        (
+            "the store failed: I/O error: No space left on device (os error 28)",
+            Some(QuarantineCause::Disk),
+            false,
+        ),
+        ("corrupt: a row", None, true),
     ] {
         let mut view = view(&[("n1", true)]);
-        status(&mut view, "n1").replicas[0].quarantined = Some(why.to_owned());
+        let replica = &mut status(&mut view, "n1").replicas[0];
+        replica.quarantined = Some(why.to_owned());
+        replica.cause = cause;
         let problems = super::cluster(&identity(true), None, &view).problems;
         let has = |kind: ProblemKind| problems.iter().any(|problem| problem.kind == kind);
         assert_eq!(
