@@ -10,11 +10,11 @@ use anyhow::{Context, bail};
 use clap::Subcommand;
 use serde_json::json;
 
-use admin_client::Target;
 use server::backups::catalogue;
 use server::scratch::Scratch;
 use server::{archive, restore};
 
+use super::CommonArguments;
 use super::backup_source::{OpenSource, SourceOrStore};
 use super::process::Incomplete;
 use super::{check, output};
@@ -31,11 +31,8 @@ pub enum Arguments {
     Create {
         /// The archive to create. An existing file is not overwritten.
         file: PathBuf,
-        /// Print JSON.
-        #[arg(long)]
-        json: bool,
         #[command(flatten)]
-        target: Target,
+        common: CommonArguments,
     },
     /// List the scheduled backups in a target. Needs no server.
     List {
@@ -62,7 +59,7 @@ pub enum Arguments {
 /// Runs the command.
 pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     match arguments {
-        Arguments::Create { file, json, target } => create(file, json, target).await,
+        Arguments::Create { file, common } => create(file, common).await,
         Arguments::List { source, json } => list(&source.open()?, json).await,
         Arguments::Verify { source, drill, json } => verify(&source.open()?, drill, json).await,
     }
@@ -143,7 +140,7 @@ async fn verify(opened: &OpenSource, drill: bool, json: bool) -> anyhow::Result<
     })
 }
 
-async fn create(file: PathBuf, json: bool, target: Target) -> anyhow::Result<()> {
+async fn create(file: PathBuf, CommonArguments { json, target }: CommonArguments) -> anyhow::Result<()> {
     let server = target.sign_in().await?;
     let partial = file.with_extension("part");
     if file.exists() {

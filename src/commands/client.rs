@@ -5,6 +5,7 @@ use clap::Subcommand;
 use contracts::{ALL_HOTELS, scope};
 use serde_json::{Value, json};
 
+use super::CommonArguments;
 use crate::commands::output;
 use admin_client::{ApiClient, Target};
 use server::settings::Duration;
@@ -34,11 +35,8 @@ pub enum Arguments {
         /// The app cannot keep a secret: it runs in a browser, or on its users' devices.
         #[arg(long, requires = "redirect_uris")]
         public: bool,
-        /// Print JSON.
-        #[arg(long)]
-        json: bool,
         #[command(flatten)]
-        target: Target,
+        common: CommonArguments,
     },
     /// Update a client. Each option replaces the whole value; omitted options are unchanged.
     Update {
@@ -59,20 +57,11 @@ pub enum Arguments {
         /// Replace its redirect URIs; may be repeated.
         #[arg(long = "redirect-uri", value_name = "URI")]
         redirect_uris: Option<Vec<String>>,
-        /// Print JSON.
-        #[arg(long)]
-        json: bool,
         #[command(flatten)]
-        target: Target,
+        common: CommonArguments,
     },
     /// List all clients.
-    List {
-        /// Print JSON.
-        #[arg(long)]
-        json: bool,
-        #[command(flatten)]
-        target: Target,
-    },
+    List(CommonArguments),
     /// Replace a client's secret. The previous one stays valid for a day by default.
     Rotate {
         /// The client's id, or its name if that is unique.
@@ -80,11 +69,8 @@ pub enum Arguments {
         /// How long the previous secret stays valid: `2h`, `168h`, or `0s` if it may have leaked.
         #[arg(long, value_name = "TIME", default_value = "24h")]
         overlap: Duration,
-        /// Print JSON.
-        #[arg(long)]
-        json: bool,
         #[command(flatten)]
-        target: Target,
+        common: CommonArguments,
     },
     /// Revoke a client's access immediately.
     Revoke {
@@ -98,7 +84,7 @@ pub enum Arguments {
 /// Runs the command.
 pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     match arguments {
-        Arguments::Create { name, scope, mut hotels, all_hotels, redirect_uris, public, json, target } => {
+        Arguments::Create { name, scope, mut hotels, all_hotels, redirect_uris, public, common } => {
             if all_hotels {
                 hotels = vec![ALL_HOTELS.to_owned()];
             }
@@ -112,9 +98,9 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
             if !hotels.is_empty() {
                 body["hotel_ids"] = json!(hotels);
             }
-            let created: Value = target.sign_in().await?.post("/v1/clients", &body).await?;
+            let created: Value = common.target.sign_in().await?.post("/v1/clients", &body).await?;
             warn_of_idle_scopes(&created["client"]);
-            if json {
+            if common.json {
                 return output::print_json(&created);
             }
             println!("client_id      {}", text(&created["client_id"]));
@@ -122,7 +108,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
                 println!("client_secret  {}  (shown once)", text(&created["client_secret"]));
             }
         }
-        Arguments::Update { client, name, scope, hotels, all_hotels, redirect_uris, json, target } => {
+        Arguments::Update { client, name, scope, hotels, all_hotels, redirect_uris, common } => {
             let hotels = if all_hotels { Some(vec![ALL_HOTELS.to_owned()]) } else { hotels };
             let mut changes = serde_json::Map::new();
             let named = [
@@ -135,17 +121,17 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
             if changes.is_empty() {
                 bail!("nothing to change: see `auberge client update --help`");
             }
-            let server = target.sign_in().await?;
+            let server = common.target.sign_in().await?;
             let id = find(&server, &client).await?;
             let request = server.request(reqwest::Method::PATCH, &format!("/v1/clients/{id}")).json(&changes);
             let changed: Value = admin_client::send(request).await?;
             warn_of_idle_scopes(&changed);
-            if json {
+            if common.json {
                 return output::print_json(&changed);
             }
             println!("{id} is changed");
         }
-        Arguments::List { json, target } => {
+        Arguments::List(CommonArguments { json, target }) => {
             let clients = list(&target.sign_in().await?).await?;
             if json {
                 return output::print_json(&clients);
@@ -154,9 +140,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
                 |client: &Value| ["client_id", "name", "scope"].map(|name| text(&client[name])).to_vec();
             output::print_table(&["client", "name", "scope"], clients.iter().map(row).collect())?;
         }
-        Arguments::Rotate { client, overlap, json, target } => {
-            rotate(&client, overlap, json, &target).await?;
-        }
+        Arguments::Rotate { client, overlap, common } => rotate(&client, overlap, common).await?,
         Arguments::Revoke { client_id, target } => {
             let server = target.sign_in().await?;
             let request = server.request(reqwest::Method::DELETE, &format!("/v1/clients/{client_id}"));
@@ -219,7 +203,8 @@ async fn find(server: &ApiClient, named: &str) -> anyhow::Result<String> {
     }
 }
 
-async fn rotate(named: &str, overlap: Duration, json: bool, target: &Target) -> anyhow::Result<()> {
+async fn rotate(named: &str, overlap: Duration, common: CommonArguments) -> anyhow::Result<()> {
+    let CommonArguments { json, target } = common;
     let server = target.sign_in().await?;
     let id = find(&server, named).await?;
     let body = json!({"overlap_seconds": overlap.secs()});

@@ -7,8 +7,8 @@ use clap::Args;
 use console::style;
 use local_files::Installation;
 
+use super::CommonArguments;
 use super::{check, output};
-use admin_client::Target;
 use server::doctor::{self, Check, Patient, Verdict};
 use server::settings::{self, stored};
 
@@ -21,16 +21,13 @@ pub struct Arguments {
     /// The settings file of the server [default: AUBERGE_CONFIG, or the package's].
     #[arg(long, value_name = "FILE")]
     config: Option<PathBuf>,
-    /// Print JSON.
-    #[arg(long)]
-    json: bool,
     #[command(flatten)]
-    target: Target,
+    common: CommonArguments,
 }
 
 /// Runs the command.
 pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
-    let target = &arguments.target;
+    let target = &arguments.common.target;
     let installation = target.installation(arguments.config.as_deref());
     let is_remote = target.is_remote();
     // Another server, such as the original of a copy, may answer at the address of a stopped one.
@@ -57,7 +54,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
             })
         }
     };
-    if arguments.json {
+    if arguments.common.json {
         output::print_json(&serde_json::json!({ "checks": checks }))?;
     } else {
         checks.iter().for_each(print);

@@ -4,6 +4,7 @@ use anyhow::bail;
 use clap::Subcommand;
 use serde_json::{Value, json};
 
+use super::CommonArguments;
 use crate::commands::cluster::moves::segment;
 use crate::commands::output;
 use admin_client::{ApiClient, Target};
@@ -22,11 +23,8 @@ pub enum Arguments {
         /// Only those that have not ended.
         #[arg(long)]
         open: bool,
-        /// Print JSON.
-        #[arg(long)]
-        json: bool,
         #[command(flatten)]
-        target: Target,
+        common: CommonArguments,
     },
     /// Email guests that their booking or payment was lost, in their language. Each payment is mailed about only once.
     Mail {
@@ -59,11 +57,8 @@ pub enum Arguments {
         /// The action that you took.
         #[arg(long, value_name = "TEXT")]
         note: String,
-        /// Print JSON.
-        #[arg(long)]
-        json: bool,
         #[command(flatten)]
-        target: Target,
+        common: CommonArguments,
     },
 }
 
@@ -73,7 +68,7 @@ pub enum Arguments {
 /// When the server cannot be reached, or refuses.
 pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     match arguments {
-        Arguments::List { affected, open, json, target } => {
+        Arguments::List { affected, open, common: CommonArguments { json, target } } => {
             let findings = list(&target.sign_in().await?, affected, open).await?;
             if json {
                 return output::print_json(&findings);
@@ -120,7 +115,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
                 &format!("{} of {payment} is being refunded", money(&refund)),
             )?;
         }
-        Arguments::Resolve { payment, note, json, target } => {
+        Arguments::Resolve { payment, note, common: CommonArguments { json, target } } => {
             let path = format!("/v1/findings/{}/resolve", segment(&payment)?);
             let finding: Value = target.sign_in().await?.post(&path, &json!({ "note": note })).await?;
             output::print_either(

@@ -5,6 +5,7 @@ use reqwest::Method;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
+use super::CommonArguments;
 use crate::commands::cluster::moves::segment;
 use crate::commands::{cluster_key, output};
 use admin_client::Target;
@@ -13,24 +14,12 @@ use admin_client::Target;
 #[derive(Debug, Subcommand)]
 pub enum Arguments {
     /// List the signing keys whose tokens are accepted.
-    List {
-        /// Print JSON.
-        #[arg(long)]
-        json: bool,
-        #[command(flatten)]
-        target: Target,
-    },
+    List(CommonArguments),
     /// Generate a signing key, which replaces the active one after a minute.
     ///
     /// Tokens that the previous key signed stay valid until they expire, so nobody is signed out. Keys also rotate automatically
     /// every 30 days.
-    Rotate {
-        /// Print JSON.
-        #[arg(long)]
-        json: bool,
-        #[command(flatten)]
-        target: Target,
-    },
+    Rotate(CommonArguments),
     /// Withdraw a signing key that may have leaked. Tokens that it signed become invalid immediately.
     Withdraw {
         /// The key's id, from `auberge keys list`.
@@ -78,8 +67,10 @@ struct Key {
 /// When the server cannot be reached, or refuses.
 pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     match arguments {
-        Arguments::List { json, target } => show(&target.sign_in().await?.get("/v1/keys").await?, json),
-        Arguments::Rotate { json, target } => {
+        Arguments::List(CommonArguments { json, target }) => {
+            show(&target.sign_in().await?.get("/v1/keys").await?, json)
+        }
+        Arguments::Rotate(CommonArguments { json, target }) => {
             show(&target.sign_in().await?.post("/v1/keys", &json!({})).await?, json)
         }
         Arguments::Dkim { file, config, json } => dkim(&file, config.as_deref(), json),

@@ -34,7 +34,8 @@ mod user;
 
 use std::path::{Path, PathBuf};
 
-use clap::Parser;
+use admin_client::Target;
+use clap::{Args, Parser};
 use local_files::Installation;
 
 /// The booking site, front desk and books of a hotel, in one program.
@@ -106,6 +107,16 @@ pub enum Command {
     Licenses,
 }
 
+/// The options of most commands that call a server.
+#[derive(Debug, Args)]
+pub struct CommonArguments {
+    /// Print JSON.
+    #[arg(long)]
+    json: bool,
+    #[command(flatten)]
+    target: Target,
+}
+
 impl Command {
     /// Whether the command runs a server, until it is stopped.
     #[must_use]
@@ -132,8 +143,8 @@ impl Command {
             Self::Upgrade(arguments) => arguments.written_directory(),
             Self::Cluster(arguments) => arguments.written_directory(),
             Self::Admin(admin::Arguments::Recover(recover)) => recover.data_directory().ok(),
-            Self::Client(client::Arguments::Rotate { target, .. }) => {
-                let file = target.admin_file().canonicalize().ok()?;
+            Self::Client(client::Arguments::Rotate { common, .. }) => {
+                let file = common.target.admin_file().canonicalize().ok()?;
                 file.parent().map(Path::to_owned)
             }
             // The server reads the key that this writes.

@@ -7,6 +7,7 @@ use clap::{Args, Subcommand};
 use cluster_model::VacuumProgress;
 use serde_json::{Value, json};
 
+use super::CommonArguments;
 use crate::commands::output;
 use crate::commands::process::Incomplete;
 
@@ -35,11 +36,8 @@ pub enum Arguments {
         /// Remove the old bytes from all disks now instead of within 24 hours, and wait for it. Exits with 3 if a node cannot do it now.
         #[arg(long)]
         now: bool,
-        /// Print JSON.
-        #[arg(long)]
-        json: bool,
         #[command(flatten)]
-        target: Target,
+        common: CommonArguments,
     },
 }
 
@@ -63,7 +61,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
             let server = target.sign_in().await?;
             output::print_json(&server.post::<Value>("/v1/privacy/exports", &request(&person)).await?)
         }
-        Arguments::Erase { person, now, json, target } => erase(&person, now, json, &target).await,
+        Arguments::Erase { person, now, common } => erase(&person, now, common.json, &common.target).await,
     }
 }
 

@@ -4,6 +4,7 @@ use clap::{Subcommand, ValueEnum};
 use contracts::{ALL_HOTELS, HotelRole};
 use serde_json::{Value, json};
 
+use super::CommonArguments;
 use crate::commands::output;
 use admin_client::Target;
 
@@ -34,11 +35,8 @@ pub enum Arguments {
         /// The role at the hotels of `--hotel`, including for existing staff.
         #[arg(long, value_enum, requires = "hotels", conflicts_with = "all_hotels")]
         role: Option<Role>,
-        /// Print JSON.
-        #[arg(long)]
-        json: bool,
         #[command(flatten)]
-        target: Target,
+        common: CommonArguments,
     },
     /// Turn off two-step verification, for a user who has lost their authenticator app and recovery codes.
     ///
@@ -77,9 +75,9 @@ impl From<Role> for HotelRole {
 
 /// Runs the command.
 pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
-    let (email, administrator, mut hotels, all_hotels, role, json, target) = match arguments {
-        Arguments::Grant { email, administrator, hotels, all_hotels, role, json, target } => {
-            (email, administrator, hotels, all_hotels, role.map(HotelRole::from), json, target)
+    let (email, administrator, mut hotels, all_hotels, role, common) = match arguments {
+        Arguments::Grant { email, administrator, hotels, all_hotels, role, common } => {
+            (email, administrator, hotels, all_hotels, role.map(HotelRole::from), common)
         }
         Arguments::ResetSecondFactor { email, target } => {
             let server = target.sign_in().await?;
@@ -92,14 +90,14 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     if all_hotels {
         hotels = vec![ALL_HOTELS.to_owned()];
     }
-    let server = target.sign_in().await?;
+    let server = common.target.sign_in().await?;
     let mut body = json!({"email": email, "administrator": administrator, "hotel_ids": hotels});
     if let Some(role) = role {
         body["role"] = json!(role.as_str());
     }
     let request = server.request(reqwest::Method::PUT, "/v1/users/roles").json(&body);
     let user: Value = admin_client::send(request).await?;
-    if json {
+    if common.json {
         return output::print_json(&user);
     }
     let at_hotel = role.map_or("staff", HotelRole::as_str).replace('_', " ");

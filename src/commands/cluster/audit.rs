@@ -3,9 +3,10 @@
 use clap::Args;
 use cluster_model::AuditResponse;
 
+use super::OperatorArguments;
 use super::format::date_and_time;
 use crate::commands::output;
-use admin_client::{OperatorAccess, Page, RetryingClient};
+use admin_client::{Page, RetryingClient};
 
 /// Maximum number of entries in a response.
 const PAGE_MAX: u32 = 100;
@@ -16,11 +17,8 @@ pub struct Audit {
     /// Maximum number of entries. The cluster keeps the newest 10,000.
     #[arg(long, default_value_t = 50, value_parser = clap::value_parser!(u32).range(1..=10_000))]
     limit: u32,
-    /// Print JSON.
-    #[arg(long)]
-    json: bool,
     #[command(flatten)]
-    access: OperatorAccess,
+    operator: OperatorArguments,
 }
 
 /// Runs the command.
@@ -28,7 +26,7 @@ pub struct Audit {
 /// # Errors
 /// When the directory is unavailable.
 pub async fn run(arguments: Audit) -> anyhow::Result<()> {
-    let mut client = RetryingClient::with_access(&arguments.access).await?;
+    let mut client = RetryingClient::with_access(&arguments.operator.access).await?;
     let mut entries = Vec::new();
     let mut cursor = None::<String>;
     let mut left = arguments.limit;
@@ -43,7 +41,7 @@ pub async fn run(arguments: Audit) -> anyhow::Result<()> {
             break;
         }
     }
-    if arguments.json {
+    if arguments.operator.json {
         return output::print_json(&entries);
     }
     if entries.is_empty() {

@@ -1,12 +1,12 @@
 //! `auberge cluster balancing` and `unpin`.
 
-use admin_client::Target;
 use anyhow::Context;
 use clap::{Args, ValueEnum};
 use cluster_model::{BalancingResponse, BalancingUpdate};
 
 use super::moves::segment;
 use super::{show, tables};
+use crate::commands::CommonArguments;
 
 /// Turn automatic balancing on or off. `auberge cluster status` shows its state.
 #[derive(Debug, Args)]
@@ -14,11 +14,8 @@ pub struct Balancing {
     /// The new state.
     #[arg(value_enum)]
     state: Switch,
-    /// Print JSON.
-    #[arg(long)]
-    json: bool,
     #[command(flatten)]
-    target: Target,
+    common: CommonArguments,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -32,24 +29,21 @@ enum Switch {
 pub struct Unpin {
     /// The group: `reservations/0`.
     group: String,
-    /// Print JSON.
-    #[arg(long)]
-    json: bool,
     #[command(flatten)]
-    target: Target,
+    common: CommonArguments,
 }
 
 /// `balancing`: sets the switch, and prints the new status.
-pub async fn set(Balancing { state, json, target }: Balancing) -> anyhow::Result<()> {
+pub async fn set(Balancing { state, common }: Balancing) -> anyhow::Result<()> {
     let update = BalancingUpdate { enabled: state == Switch::On };
-    print(&target.sign_in().await?.post("/v1/cluster/balancing", &update).await?, json)
+    print(&common.target.sign_in().await?.post("/v1/cluster/balancing", &update).await?, common.json)
 }
 
 /// `unpin`: removes a group's pins, and prints the new status.
-pub async fn unpin(Unpin { group, json, target }: Unpin) -> anyhow::Result<()> {
+pub async fn unpin(Unpin { group, common }: Unpin) -> anyhow::Result<()> {
     let (service, shard) = group.split_once('/').context("a group's name looks like reservations/0")?;
     let path = format!("/v1/cluster/groups/{}/{}/unpin", segment(service)?, segment(shard)?);
-    print(&target.sign_in().await?.post(&path, &serde_json::json!({})).await?, json)
+    print(&common.target.sign_in().await?.post(&path, &serde_json::json!({})).await?, common.json)
 }
 
 fn print(status: &BalancingResponse, json: bool) -> anyhow::Result<()> {

@@ -5,8 +5,8 @@ use cluster_model::ConfirmedClock;
 use local_files::Installation;
 use serde_json::json;
 
+use super::OperatorArguments;
 use crate::commands::output;
-use admin_client::OperatorAccess;
 use server::clock;
 
 /// Confirm that a machine's clock is correct, after it was adjusted or the server was off for a long time.
@@ -17,17 +17,14 @@ use server::clock;
 /// nobody can sign in, and when the server is stopped, in which case it applies at the next start.
 #[derive(Debug, Args)]
 pub struct ConfirmClock {
-    /// Print JSON.
-    #[arg(long)]
-    json: bool,
     #[command(flatten)]
-    access: OperatorAccess,
+    operator: OperatorArguments,
 }
 
 impl ConfirmClock {
     /// The installation on this machine, if the command is for it and its server is stopped.
     pub(super) fn stopped_installation(&self) -> Option<Installation> {
-        let target = &self.access.target;
+        let target = &self.operator.access.target;
         let installation = target.installation(None);
         let is_stopped = installation.store().is_ok() && admin_client::running_node(&installation).is_none();
         (is_stopped && !target.is_remote()).then_some(installation)
@@ -37,7 +34,7 @@ impl ConfirmClock {
 /// Runs the command.
 pub async fn run(arguments: ConfirmClock) -> anyhow::Result<()> {
     let stopped = arguments.stopped_installation();
-    let ConfirmClock { json, access } = arguments;
+    let OperatorArguments { json, access } = arguments.operator;
     if let Some(installation) = stopped {
         for data in installation.nodes() {
             let _lock = store::lock(&data).map_err(|fault| anyhow::anyhow!("{fault}"))?;

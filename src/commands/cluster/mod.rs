@@ -40,13 +40,13 @@ pub enum Arguments {
     Convert(convert::Convert),
     /// Show nodes, groups, moves in progress, and problems that need your attention. Also works without a quorum, and then
     /// explains the outage and how to recover. Exits with 3 if the cluster is degraded, or 4 if it is unavailable.
-    Status(ReadArguments),
+    Status(OperatorArguments),
     /// Show the nodes.
-    Nodes(ReadArguments),
+    Nodes(OperatorArguments),
     /// Show the groups: their leaders, replica locations and replication lag.
-    Groups(ReadArguments),
+    Groups(OperatorArguments),
     /// Show changes as they happen: a table on a terminal, one line per event in a pipe. Stop with Ctrl-C.
-    Watch(ReadArguments),
+    Watch(OperatorArguments),
     /// Show the audit log, newest first.
     Audit(audit::Audit),
     /// Move a replica or the leadership of a group to another node, without downtime. Returns when the move is done.
@@ -75,9 +75,9 @@ pub enum Arguments {
     ConfirmClock(confirm_clock::ConfirmClock),
 }
 
-/// Arguments of commands that only read.
+/// The options of commands that work without a quorum.
 #[derive(Debug, Args)]
-pub struct ReadArguments {
+pub struct OperatorArguments {
     /// Print JSON.
     #[arg(long)]
     json: bool,
@@ -141,7 +141,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     }
 }
 
-impl ReadArguments {
+impl OperatorArguments {
     async fn get<T: DeserializeOwned>(&self, path: &str) -> anyhow::Result<T> {
         self.access.sign_in().await?.get(path).await
     }

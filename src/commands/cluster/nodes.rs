@@ -11,6 +11,7 @@ use super::follow::Emptied;
 use super::moves::{Waiting, segment};
 use super::risk::{self, Force};
 use super::{follow, format, tables};
+use crate::commands::CommonArguments;
 use crate::commands::output;
 use admin_client::RetryingClient;
 use admin_client::Target;
@@ -36,11 +37,8 @@ pub struct Drain {
 pub struct Node {
     /// The node's name.
     node: String,
-    /// Print JSON.
-    #[arg(long)]
-    json: bool,
     #[command(flatten)]
-    target: Target,
+    common: CommonArguments,
 }
 
 /// `drain`: returns when all leaderships and replicas that can move have moved.
@@ -56,8 +54,8 @@ pub async fn decommission(arguments: Drain) -> anyhow::Result<()> {
 /// `uncordon`: allows the node to take groups again.
 pub async fn uncordon(arguments: Node) -> anyhow::Result<()> {
     let path = format!("/v1/cluster/nodes/{}/uncordon", segment(&arguments.node)?);
-    let node: NodeResponse = arguments.target.sign_in().await?.post(&path, &json!({})).await?;
-    super::show(&node, arguments.json, |node| {
+    let node: NodeResponse = arguments.common.target.sign_in().await?.post(&path, &json!({})).await?;
+    super::show(&node, arguments.common.json, |node| {
         println!(
             "{} is {} and can take groups again; `auberge cluster rebalance` moves some to it now",
             node.name,

@@ -3,9 +3,10 @@
 use clap::{Args, ValueEnum};
 use cluster_model::{OutboxRowKind, OutboxRowResponse, OutboxRowState};
 
+use super::OperatorArguments;
 use super::format::date_and_time;
 use crate::commands::output;
-use admin_client::{OperatorAccess, Page, RetryingClient};
+use admin_client::{Page, RetryingClient};
 
 /// Maximum number of rows in a response.
 const PAGE_MAX: u32 = 100;
@@ -20,11 +21,8 @@ pub struct Outbox {
     /// Maximum number of rows.
     #[arg(long, default_value_t = 50, value_parser = clap::value_parser!(u32).range(1..=10_000))]
     limit: u32,
-    /// Print JSON.
-    #[arg(long)]
-    json: bool,
     #[command(flatten)]
-    access: OperatorAccess,
+    operator: OperatorArguments,
 }
 
 #[derive(Debug, Clone, Copy, ValueEnum)]
@@ -51,7 +49,7 @@ impl Kind {
 /// # Errors
 /// When the server cannot be reached, or refuses.
 pub async fn run(arguments: Outbox) -> anyhow::Result<()> {
-    let mut client = RetryingClient::with_access(&arguments.access).await?;
+    let mut client = RetryingClient::with_access(&arguments.operator.access).await?;
     let kind = arguments.kind.map(|kind| format!("&kind={}", kind.of_row().into_str())).unwrap_or_default();
     let mut rows = Vec::new();
     let mut from = String::new();
@@ -64,7 +62,7 @@ pub async fn run(arguments: Outbox) -> anyhow::Result<()> {
         let Some(cursor) = page.next_cursor else { break };
         from = format!("&cursor={cursor}");
     }
-    if arguments.json {
+    if arguments.operator.json {
         return output::print_json(&rows);
     }
     if rows.is_empty() {

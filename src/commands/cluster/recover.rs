@@ -6,10 +6,11 @@ use anyhow::{Context, bail};
 use clap::Args;
 use cluster_model::{ClusterResponse, GroupResponse, Recovery};
 
+use super::OperatorArguments;
 use super::moves::segment;
 use super::outage;
 use crate::commands::output;
-use admin_client::{ApiClient, OperatorAccess, reported};
+use admin_client::{ApiClient, reported};
 
 /// How long the recovery of one group takes at most. It includes waiting for the directory, which may just have been recovered.
 const RECOVERY_MAX: Duration = Duration::from_secs(60);
@@ -36,11 +37,8 @@ pub struct Recover {
     /// Recover from this replica even if another survivor has more log entries.
     #[arg(long)]
     force: bool,
-    /// Print JSON.
-    #[arg(long)]
-    json: bool,
     #[command(flatten)]
-    access: OperatorAccess,
+    operator: OperatorArguments,
 }
 
 /// Runs the command.
@@ -48,7 +46,7 @@ pub struct Recover {
 /// # Errors
 /// When the loss of data is not accepted, or the group is not lost, or cannot be recovered now.
 pub async fn run(arguments: Recover) -> anyhow::Result<()> {
-    let server = arguments.access.sign_in().await?;
+    let server = arguments.operator.access.sign_in().await?;
     let mut recovered = Vec::new();
     if let (Some(group), Some(on)) = (&arguments.group, &arguments.on) {
         if !arguments.accept_data_loss {
@@ -61,7 +59,7 @@ pub async fn run(arguments: Recover) -> anyhow::Result<()> {
     } else {
         recover_all(&server, &arguments, &mut recovered).await?;
     }
-    if arguments.json {
+    if arguments.operator.json {
         return if arguments.all {
             output::print_json(&recovered)
         } else {
@@ -71,7 +69,7 @@ pub async fn run(arguments: Recover) -> anyhow::Result<()> {
     if !arguments.all {
         // The group is recovered, whether or not the rest can be read now.
         if let Ok(cluster) = server.get::<ClusterResponse>("/v1/cluster").await {
-            println!("{}", what_next(&cluster, &arguments.access.options()));
+            println!("{}", what_next(&cluster, &arguments.operator.access.options()));
         }
     }
     Ok(())
@@ -99,9 +97,9 @@ async fn recover_all(
     for (group, on) in all {
         recovered.push(recover(server, group, on, arguments).await?);
     }
-    if !arguments.json {
+    if !arguments.operator.json {
         let cluster: ClusterResponse = server.get("/v1/cluster").await?;
-        println!("{}", what_next(&cluster, &arguments.access.options()));
+        println!("{}", what_next(&cluster, &arguments.operator.access.options()));
     }
     Ok(())
 }
@@ -118,7 +116,7 @@ async fn recover(
     let what = format!("{group} to be recovered on {on}");
     let request = server.request(reqwest::Method::POST, &path).json(&request);
     let recovered: GroupResponse = reported(&what, RECOVERY_MAX, admin_client::send(request)).await?;
-    if !arguments.json {
+    if !arguments.operator.json {
         println!(
             "{group} is recreated on {on}; it grows to {} replicas if there are enough nodes",
             recovered.replicas_wanted
