@@ -106,13 +106,19 @@ impl ApiClient {
 /// When the server cannot be reached, or refuses; its problem document as one line.
 pub async fn send<T: DeserializeOwned>(request: reqwest::RequestBuilder) -> anyhow::Result<T> {
     let response = request.send().await.context("no response: is the server running?")?;
-    let status = response.status();
-    let bytes = response.bytes().await.context("the response was cut off")?;
-    if !status.is_success() {
-        return Err(problem(status, &bytes));
-    }
+    let bytes = body_of(response).await?;
     let bytes = if bytes.is_empty() { b"null" } else { &bytes[..] };
     serde_json::from_slice(bytes).context("unexpected response")
+}
+
+/// The body of a successful response.
+///
+/// # Errors
+/// When it is cut off, or the server refuses; its problem document as one line.
+pub async fn body_of(response: reqwest::Response) -> anyhow::Result<Vec<u8>> {
+    let status = response.status();
+    let bytes = response.bytes().await.context("the response was cut off")?;
+    if status.is_success() { Ok(bytes.into()) } else { Err(problem(status, &bytes)) }
 }
 
 /// A problem document as one line.

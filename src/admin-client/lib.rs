@@ -14,7 +14,7 @@ pub mod sign_in;
 mod target;
 mod waiting;
 
-pub use api_client::{ApiClient, Page, is_problem, problem, send};
+pub use api_client::{ApiClient, Page, body_of, is_problem, problem, send};
 pub use edges::{local_url, running_node};
 pub use local_files::quoted;
 pub use retrying::{OperatorAccess, RetryingClient};

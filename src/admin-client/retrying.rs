@@ -8,7 +8,7 @@ use reqwest::{Method, StatusCode};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use super::api_client::{self, ApiClient};
+use super::api_client::{self, ApiClient, Page};
 use super::target::Target;
 
 /// Maximum time of retries.
@@ -17,6 +17,8 @@ const RETRY_MAX: Duration = Duration::from_secs(60);
 const REPORT_AFTER: Duration = Duration::from_secs(2);
 /// Interval of retries.
 const RETRY_INTERVAL: Duration = Duration::from_millis(500);
+/// The most items of one page.
+const PAGE_MAX: u32 = 100;
 
 /// A client that retries, and signs in again when its token has expired.
 pub struct RetryingClient<'a> {
@@ -66,6 +68,30 @@ impl<'a> RetryingClient<'a> {
     /// When the server refuses, or is unavailable for a minute.
     pub async fn get<T: DeserializeOwned>(&mut self, path: &str) -> anyhow::Result<T> {
         self.send(Method::GET, path, None::<&()>).await
+    }
+
+    /// The first `limit` items of a list. `filter` is empty, or has further parameters: `&kind=mail`.
+    ///
+    /// # Errors
+    /// As [`Self::get`].
+    pub async fn first_items<T: DeserializeOwned>(
+        &mut self,
+        path: &str,
+        filter: &str,
+        limit: u32,
+    ) -> anyhow::Result<Vec<T>> {
+        let mut items = Vec::new();
+        let mut from = String::new();
+        let mut left = limit;
+        while left > 0 {
+            let page: Page<T> =
+                self.get(&format!("{path}?limit={}{filter}{from}", left.min(PAGE_MAX))).await?;
+            left = left.saturating_sub(u32::try_from(page.items.len()).unwrap_or(u32::MAX));
+            items.extend(page.items);
+            let Some(cursor) = page.next_cursor else { break };
+            from = format!("&cursor={cursor}");
+        }
+        Ok(items)
     }
 
     /// Posts JSON with retries, for requests without side effects.
@@ -149,13 +175,9 @@ impl<'a> RetryingClient<'a> {
             Err(error) => return Ok(Err(anyhow::Error::new(error).context("the response was cut off"))),
         };
         if status.is_success() {
-            return serde_json::from_slice(if status == reqwest::StatusCode::NO_CONTENT {
-                b"null"
-            } else {
-                &bytes
-            })
-            .context("unexpected response: is the server running a different version?")
-            .map(Ok);
+            let bytes = if status == StatusCode::NO_CONTENT { b"null" } else { &bytes[..] };
+            let parsed = serde_json::from_slice(bytes);
+            return parsed.context("unexpected response: is the server running a different version?").map(Ok);
         }
         let problem = api_client::problem(status, &bytes);
         match status {

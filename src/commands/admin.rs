@@ -91,15 +91,13 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
 
 /// The data directory that has the cluster key: the given one, or of the first node of `serve --nodes`.
 fn node_directory(given: &Path) -> anyhow::Result<PathBuf> {
-    let found = [given.to_owned(), given.join(data_dir::SINGLE_NODE_NAME)];
-    let found = found.into_iter().find(|data| data.join("cluster.key").exists());
-    let Some(found) = found else {
-        bail!(
+    let candidates = [given.to_owned(), given.join(data_dir::SINGLE_NODE_NAME)];
+    candidates.into_iter().find(|data| data.join("cluster.key").exists()).with_context(|| {
+format!(
             "there is no cluster.key in {}: run this on a node's machine, and pass its data directory with --data",
             given.display()
-        );
-    };
-    Ok(found)
+        )
+    })
 }
 
 /// A new secret for the administrator's client, or a new client if it was revoked.

@@ -75,8 +75,7 @@ pub fn run(arguments: Arguments) -> anyhow::Result<()> {
             init(&dir, &cluster, cluster_key.as_deref())
         }
         Arguments::Node { name, dir, addresses, json } => {
-            let authority = open(&dir)?;
-            let described = authority.add_node(&dir, &name, &addresses).with_context(|| {
+            let described = open(&dir)?.add_node(&dir, &name, &addresses).with_context(|| {
                 let again =
                     if dir.join(&name).exists() { " (to replace it: `auberge cert renew`)" } else { "" };
                 format!("no certificate for {name:?}{again}")
@@ -85,8 +84,7 @@ pub fn run(arguments: Arguments) -> anyhow::Result<()> {
             show(&dir, &described, json)
         }
         Arguments::Renew { name, dir, addresses, json } => {
-            let authority = open(&dir)?;
-            let described = authority
+            let described = open(&dir)?
                 .renew(&dir, &name, &addresses)
                 .with_context(|| format!("no new certificate for {name}"))?;
             show(&dir, &described, json)

@@ -68,11 +68,7 @@ async fn ask(arguments: Arguments) -> anyhow::Result<String> {
         .tls_danger_accept_invalid_certs(is_own || is_loopback(&url));
     let response = http.build()?.get(url.clone()).send().await;
     let response = response.with_context(|| format!("no response from {url}"))?;
-    let status = response.status();
-    let text = response.bytes().await.context("the response was cut off")?;
-    if !status.is_success() {
-        return Err(admin_client::problem(status, &text));
-    }
+    let text = admin_client::body_of(response).await?;
     let text = String::from_utf8_lossy(&text);
     if text.is_empty() {
         bail!("{url} is not an Auberge server");

@@ -75,6 +75,16 @@ impl Arguments {
     pub(super) fn installation(&self) -> Installation {
         self.target.installation(self.config.as_deref())
     }
+
+    /// The backup that is named, or else the scheduled backups of a store.
+    fn source_or_backups_of(&self, store: &Path) -> anyhow::Result<OpenSource> {
+        match self.source.is_given() {
+            true => self.source.open(),
+            false => {
+                OpenSource::of_store(store, self.installation().config_of_nodes().as_deref(), &self.source)
+            }
+        }
+    }
 }
 
 /// Runs the command.
@@ -221,14 +231,7 @@ async fn restore_in_place(arguments: &Arguments) -> anyhow::Result<()> {
     }
     let stopped = tokio::task::block_in_place(|| restore::StoppedStore::lock(&arguments.data))?;
     let store = stopped.store.clone();
-    let source = match arguments.source.is_given() {
-        true => arguments.source.open()?,
-        false => OpenSource::of_store(
-            &store,
-            arguments.installation().config_of_nodes().as_deref(),
-            &arguments.source,
-        )?,
-    };
+    let source = arguments.source_or_backups_of(&store)?;
     let scratch = restore::scratch_in(&store)?;
     let fetched =
         source.fetch(scratch.path()).await.context("no backup was read, and nothing was changed")?;
@@ -272,15 +275,11 @@ fn offer_settings(arguments: &Arguments, recovery: &RecoveryFile) -> anyhow::Res
 }
 
 async fn restore_group(arguments: &Arguments, group: &str) -> anyhow::Result<()> {
-    let installation = arguments.installation();
-    let node = installation.store()?;
+    let node = arguments.installation().store()?;
     let data = node.as_path();
     let metadata = data_dir::read(data)?
         .with_context(|| format!("{} has no store: name yours with --data", data.display()))?;
-    let source = match arguments.source.is_given() {
-        true => arguments.source.open()?,
-        false => OpenSource::of_store(data, installation.config_of_nodes().as_deref(), &arguments.source)?,
-    };
+    let source = arguments.source_or_backups_of(data)?;
     let scratch = restore::scratch_in(data)?;
     let fetched = match arguments.empty {
         true => None,

@@ -6,10 +6,7 @@ use cluster_model::AuditResponse;
 use super::OperatorArguments;
 use super::format::date_and_time;
 use crate::commands::output;
-use admin_client::{Page, RetryingClient};
-
-/// Maximum number of entries in a response.
-const PAGE_MAX: u32 = 100;
+use admin_client::RetryingClient;
 
 /// Show the audit log: operator actions and the cluster's automatic actions.
 #[derive(Debug, Args)]
@@ -27,29 +24,11 @@ pub struct Audit {
 /// When the directory is unavailable.
 pub async fn run(arguments: Audit) -> anyhow::Result<()> {
     let mut client = RetryingClient::with_access(&arguments.operator.access).await?;
-    let mut entries = Vec::new();
-    let mut cursor = None::<String>;
-    let mut left = arguments.limit;
-    while left > 0 {
-        let from = cursor.map(|cursor| format!("&cursor={cursor}")).unwrap_or_default();
-        let path = format!("/v1/cluster/audit?limit={}{from}", left.min(PAGE_MAX));
-        let page: Page<AuditResponse> = client.get(&path).await?;
-        left = left.saturating_sub(u32::try_from(page.items.len()).unwrap_or(u32::MAX));
-        entries.extend(page.items);
-        cursor = page.next_cursor;
-        if cursor.is_none() {
-            break;
-        }
-    }
-    if arguments.operator.json {
-        return output::print_json(&entries);
-    }
-    if entries.is_empty() {
-        println!("the audit log is empty; a single node does not keep one");
-    } else {
-        println!("{}", table(&entries));
-    }
-    Ok(())
+    let entries = client.first_items("/v1/cluster/audit", "", arguments.limit).await?;
+    super::show(&entries, arguments.operator.json, |entries| match entries.as_slice() {
+        [] => println!("the audit log is empty; a single node does not keep one"),
+        entries => println!("{}", table(entries)),
+    })
 }
 
 /// One line for each entry.

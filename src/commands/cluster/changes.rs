@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use cluster_model::{MoveResponse, NodeResponse};
-use serde::de::DeserializeOwned;
+use serde_json::from_str;
 use tokio::time::{Instant, timeout_at};
 
 use admin_client::RetryingClient;
@@ -38,19 +38,16 @@ pub struct Changes {
 impl Changes {
     /// Waits for the next change. A stream that breaks is replaced by polling until it can be opened again.
     pub async fn next(&mut self, client: &RetryingClient<'_>) -> Change {
-        let stream = match &mut self.stream {
-            Some(stream) => stream,
-            None => {
-                let now = Instant::now();
-                if self.reconnect_at.is_none_or(|at| at <= now) {
-                    self.reconnect_at = Some(now + RECONNECT_INTERVAL);
-                    self.stream = EventStream::open(client.once(), EVENTS).await.ok();
-                }
-                if self.stream.is_none() {
-                    tokio::time::sleep(POLL_INTERVAL).await;
-                }
-                return Change::Unknown;
+        let Some(stream) = &mut self.stream else {
+            let now = Instant::now();
+            if self.reconnect_at.is_none_or(|at| at <= now) {
+                self.reconnect_at = Some(now + RECONNECT_INTERVAL);
+                self.stream = EventStream::open(client.once(), EVENTS).await.ok();
             }
+            if self.stream.is_none() {
+                tokio::time::sleep(POLL_INTERVAL).await;
+            }
+            return Change::Unknown;
         };
         let poll_at = Instant::now() + SAFETY_POLL_INTERVAL;
         loop {
@@ -63,19 +60,11 @@ impl Changes {
                 Err(_) => return Change::Unknown,
             };
             match event.event.as_str() {
-                "move" => {
-                    return parse(&event.data).map_or(Change::Unknown, |one| Change::Move(Box::new(one)));
-                }
-                "node" => {
-                    return parse(&event.data).map_or(Change::Unknown, |node| Change::Node(Box::new(node)));
-                }
+                "move" => return from_str(&event.data).map_or(Change::Unknown, Change::Move),
+                "node" => return from_str(&event.data).map_or(Change::Unknown, Change::Node),
                 "snapshot" => return Change::Unknown,
                 _ => {}
             }
         }
     }
-}
-
-fn parse<T: DeserializeOwned>(data: &str) -> Option<T> {
-    serde_json::from_str(data).ok()
 }

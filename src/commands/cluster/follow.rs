@@ -54,10 +54,7 @@ pub async fn to_the_end(
             }
         }
     };
-    tokio::select! {
-        ended = following => ended,
-        _ = tokio::signal::ctrl_c() => bail!("interrupted; the operation continues: follow it with `{command}`"),
-    }
+    until_interrupted(following, &format!("the operation continues: follow it with `{command}`")).await
 }
 
 /// How a wait for an empty node has ended.
@@ -126,12 +123,7 @@ pub async fn until_emptied(
             }
         }
     };
-    tokio::select! {
-        emptied = following => emptied,
-        _ = tokio::signal::ctrl_c() => {
-            bail!("interrupted; the operation continues: follow it with `auberge cluster watch`")
-        }
-    }
+    until_interrupted(following, "the operation continues: follow it with `auberge cluster watch`").await
 }
 
 /// The node after its moves have ended. Its count of replicas comes from reports, which take a moment to fall to `staying`.
@@ -152,6 +144,17 @@ async fn settled_node(
 
 async fn get_node(client: &mut RetryingClient<'_>, node: &str) -> anyhow::Result<NodeResponse> {
     client.get(&format!("/v1/cluster/nodes/{node}")).await
+}
+
+/// Ctrl-C ends only the waiting, with this advice.
+async fn until_interrupted<T>(
+    work: impl Future<Output = anyhow::Result<T>>,
+    advice: &str,
+) -> anyhow::Result<T> {
+    tokio::select! {
+        ended = work => ended,
+        _ = tokio::signal::ctrl_c() => bail!("interrupted; {advice}"),
+    }
 }
 
 fn by_id(moves: impl IntoIterator<Item = MoveResponse>) -> BTreeMap<String, MoveResponse> {
@@ -229,12 +232,9 @@ pub async fn until_settled(
             changes.next(client).await;
         }
     };
-    tokio::select! {
-        settled = following => settled,
-        _ = tokio::signal::ctrl_c() => {
-            bail!("interrupted; the settings are applied, and the operation continues: follow it with `auberge cluster watch`")
-        }
-    }
+    let advice =
+        "the settings are applied, and the operation continues: follow it with `auberge cluster watch`";
+    until_interrupted(following, advice).await
 }
 
 /// The newest moves with this filter, up to the first that is not wanted.
@@ -260,26 +260,19 @@ async fn refresh(
     client: &mut RetryingClient<'_>,
     all: &mut BTreeMap<String, MoveResponse>,
 ) -> anyhow::Result<()> {
-    let open: Vec<String> =
+    let mut open: Vec<String> =
         all.values().filter(|one| !one.phase.is_final()).map(|one| one.id.clone()).collect();
-    if open.is_empty() {
-        return Ok(());
-    }
-    if let [id] = open.as_slice() {
-        let one: MoveResponse = client.get(&format!("/v1/cluster/moves/{id}")).await?;
-        all.insert(id.clone(), one);
-        return Ok(());
-    }
-    // One request for the first page; of the others one at a time.
-    let page: Page<MoveResponse> = client.get("/v1/cluster/moves?limit=100").await?;
-    let mut missing: Vec<String> = open;
-    for one in page.items {
-        missing.retain(|id| *id != one.id);
-        if all.contains_key(&one.id) {
-            all.insert(one.id.clone(), one);
+    if open.len() > 1 {
+        // One request for the first page; of the others one at a time.
+        let page: Page<MoveResponse> = client.get("/v1/cluster/moves?limit=100").await?;
+        for one in page.items {
+            open.retain(|id| *id != one.id);
+            if all.contains_key(&one.id) {
+                all.insert(one.id.clone(), one);
+            }
         }
     }
-    if let Some(id) = missing.into_iter().next() {
+    if let Some(id) = open.into_iter().next() {
         let one: MoveResponse = client.get(&format!("/v1/cluster/moves/{id}")).await?;
         all.insert(id, one);
     }
@@ -354,14 +347,8 @@ fn bar() -> ProgressBar {
 
 /// `catching up, 12 MB of 27 MB, 120 entries behind, 3 s left`.
 fn describe(one: &MoveResponse) -> String {
-    let progress = match one.phase {
-        MovePhase::Adding | MovePhase::CatchingUp => Some(tables::progress(one)).filter(|text| text != "–"),
-        MovePhase::Switching
-        | MovePhase::Removing
-        | MovePhase::Done
-        | MovePhase::Failed
-        | MovePhase::Cancelled => None,
-    };
+    let is_copying = matches!(one.phase, MovePhase::Adding | MovePhase::CatchingUp);
+    let progress = is_copying.then(|| tables::progress(one)).filter(|text| text != "–");
     let phase = one.phase.label();
     // A detail that begins with the phase replaces it.
     if let Some(detail) = one.detail.as_ref().filter(|detail| detail.starts_with(phase)) {

@@ -128,12 +128,7 @@ async fn send(
     let request = http.post(format!("{url}{PATH}")).bearer_auth(credential).json(init);
     let response = request.send().await;
     let response = response.with_context(|| format!("no response from {url}: is the node running?"))?;
-    let status = response.status();
-    let bytes = response.bytes().await.context("the response was cut off")?;
-    if !status.is_success() {
-        return Err(admin_client::problem(status, &bytes));
-    }
-    serde_json::from_slice(&bytes).context("unexpected response")
+    serde_json::from_slice(&admin_client::body_of(response).await?).context("unexpected response")
 }
 
 fn node_of(data: &Path) -> anyhow::Result<ClusterNodeMetadata> {

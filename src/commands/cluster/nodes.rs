@@ -12,7 +12,6 @@ use super::moves::{Waiting, segment};
 use super::risk::{self, Force};
 use super::{follow, format, tables};
 use crate::commands::CommonArguments;
-use crate::commands::output;
 use admin_client::RetryingClient;
 use admin_client::Target;
 
@@ -68,25 +67,19 @@ async fn empty(arguments: Drain, what: &str, reached: impl Fn(NodeState) -> bool
     let Drain { node, dry_run, force, waiting, target } = arguments;
     let mut client = RetryingClient::sign_in(&target).await?;
     let path = format!("/v1/cluster/nodes/{}/{what}", segment(&node)?);
+    let show_detail =
+        |work: &NodeWork| super::show(work, waiting.json, |work| println!("{node}: {}", work.detail));
     let preview: NodeWork = client.once().post(&format!("{path}?dry_run=true"), &json!({})).await?;
     if !waiting.json {
         plan(&preview, dry_run).iter().for_each(|line| println!("{line}"));
     }
     if dry_run {
-        if waiting.json {
-            return output::print_json(&preview);
-        }
-        println!("{node}: {}", preview.detail);
-        return Ok(());
+        return show_detail(&preview);
     }
     let force = force.confirm(&preview.at_risk, &node)?;
     let begun: NodeWork = client.once().post(&path, &EmptyNode { force }).await?;
     if waiting.no_wait {
-        if waiting.json {
-            return output::print_json(&begun);
-        }
-        println!("{node}: {}", begun.detail);
-        return Ok(());
+        return show_detail(&begun);
     }
     let emptied = follow::until_emptied(&mut client, begun, &node, reached).await;
     let (ended, now) = match emptied? {
@@ -100,11 +93,7 @@ async fn empty(arguments: Drain, what: &str, reached: impl Fn(NodeState) -> bool
             );
         }
     };
-    if waiting.json {
-        output::print_json(&now)?;
-    } else {
-        println!("{}", outcome(&now));
-    }
+    super::show(&now, waiting.json, |now| println!("{}", outcome(now)))?;
     follow::all_done(&ended)
 }
 

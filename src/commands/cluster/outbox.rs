@@ -6,10 +6,7 @@ use cluster_model::{OutboxRowKind, OutboxRowResponse, OutboxRowState};
 use super::OperatorArguments;
 use super::format::date_and_time;
 use crate::commands::output;
-use admin_client::{Page, RetryingClient};
-
-/// Maximum number of rows in a response.
-const PAGE_MAX: u32 = 100;
+use admin_client::RetryingClient;
 
 /// Show pending and failed emails, refunds, other bank calls and messages. `auberge cluster release` retries or drops permanent
 /// failures.
@@ -51,26 +48,11 @@ impl Kind {
 pub async fn run(arguments: Outbox) -> anyhow::Result<()> {
     let mut client = RetryingClient::with_access(&arguments.operator.access).await?;
     let kind = arguments.kind.map(|kind| format!("&kind={}", kind.of_row().into_str())).unwrap_or_default();
-    let mut rows = Vec::new();
-    let mut from = String::new();
-    let mut left = arguments.limit;
-    while left > 0 {
-        let path = format!("/v1/cluster/outbox?limit={}{kind}{from}", left.min(PAGE_MAX));
-        let page: Page<OutboxRowResponse> = client.get(&path).await?;
-        left = left.saturating_sub(u32::try_from(page.items.len()).unwrap_or(u32::MAX));
-        rows.extend(page.items);
-        let Some(cursor) = page.next_cursor else { break };
-        from = format!("&cursor={cursor}");
-    }
-    if arguments.operator.json {
-        return output::print_json(&rows);
-    }
-    if rows.is_empty() {
-        println!("no pending or failed rows");
-    } else {
-        println!("{}", table(&rows));
-    }
-    Ok(())
+    let rows = client.first_items("/v1/cluster/outbox", &kind, arguments.limit).await?;
+    super::show(&rows, arguments.operator.json, |rows| match rows.as_slice() {
+        [] => println!("no pending or failed rows"),
+        rows => println!("{}", table(rows)),
+    })
 }
 
 /// One line for each row.

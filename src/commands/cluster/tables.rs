@@ -3,8 +3,8 @@
 use std::fmt::Write;
 
 use cluster_model::{
-    BalancingResponse, BalancingState, ClusterResponse, ClusterState, GroupResponse, GroupState,
-    MoveResponse, NodeResponse, NodeState, PlannedLoadResponse, ReplicaResponse, ReplicaRole,
+    BalancingResponse, ClusterResponse, ClusterState, GroupResponse, GroupState, MoveResponse, NodeResponse,
+    NodeState, PlannedLoadResponse, ReplicaResponse, ReplicaRole,
 };
 
 use super::format::{bytes, count, duration, entries, rate, time_of_day};
@@ -113,13 +113,8 @@ pub fn nodes(nodes: &[NodeResponse]) -> String {
 
 /// The state of automatic balancing, and the pinned groups.
 pub fn balancing(status: &BalancingResponse) -> String {
-    let state = match status.state {
-        BalancingState::On => "on",
-        BalancingState::Paused => "paused",
-        BalancingState::Off => "off",
-    };
     let why = status.detail.as_ref().map(|why| format!(" ({why})")).unwrap_or_default();
-    let mut text = format!("Automatic balancing: {state}{why}\n");
+    let mut text = format!("Automatic balancing: {}{why}\n", status.state);
     if !status.pinned.is_empty() {
         let _ = writeln!(text, "Pinned until `auberge cluster unpin`: {}", status.pinned.join(", "));
     }

@@ -4,13 +4,10 @@ use std::io::{Error, ErrorKind, IsTerminal, Write};
 use std::time::{Duration, Instant};
 
 use anyhow::Context;
-use cluster_model::{
-    ClusterResponse, GroupResponse, GroupState, LeaderResponse, MoveResponse, NodeResponse, NodeState,
-};
+use cluster_model::{ClusterResponse, GroupResponse, LeaderResponse, MoveResponse, NodeResponse, NodeState};
 use edge::Instant as Timestamp;
 use eventsource_stream::Event;
-use serde::de::DeserializeOwned;
-use serde_json::{Value, json};
+use serde_json::{Value, from_value, json};
 
 use super::changes::EVENTS;
 use super::{follow, format, tables};
@@ -147,15 +144,12 @@ enum Update {
 impl Update {
     /// Parses an event; `None` if this version does not have its type.
     fn parse(name: &str, data: Value) -> Option<Self> {
-        fn parsed<T: DeserializeOwned>(data: Value) -> Option<T> {
-            serde_json::from_value(data).ok()
-        }
         match name {
-            "snapshot" => parsed(data).map(|cluster| Self::Snapshot(Box::new(cluster))),
-            "node" => parsed(data).map(|node| Self::Node(Box::new(node))),
-            "group" => parsed(data).map(|group| Self::Group(Box::new(group))),
-            "leader" => parsed(data).map(Self::Leader),
-            "move" => parsed(data).map(|one| Self::Move(Box::new(one))),
+            "snapshot" => from_value(data).map(Self::Snapshot).ok(),
+            "node" => from_value(data).map(Self::Node).ok(),
+            "group" => from_value(data).map(Self::Group).ok(),
+            "leader" => from_value(data).map(Self::Leader).ok(),
+            "move" => from_value(data).map(Self::Move).ok(),
             _ => None,
         }
     }
@@ -183,18 +177,8 @@ impl Update {
                 let known =
                     before.and_then(|before| before.groups.iter().find(|known| known.group == group.group));
                 let changed = known.is_none_or(|known| shape(known) != shape(group));
-                changed.then(|| {
-                    format!(
-                        "group {} is {}: {}",
-                        group.group,
-                        match group.state {
-                            GroupState::Healthy => "healthy",
-                            GroupState::Degraded => "degraded",
-                            GroupState::Unavailable => "unavailable",
-                        },
-                        tables::replicas(group)
-                    )
-                })
+                changed
+                    .then(|| format!("group {} is {}: {}", group.group, group.state, tables::replicas(group)))
             }
             Self::Leader(leader) => Some(match &leader.leader {
                 Some(node) => format!("leader of {} is {node} (term {})", leader.group, leader.term),
@@ -211,24 +195,17 @@ impl Update {
 
     /// Applies the update to the known state.
     fn apply(self, cluster: &mut Option<ClusterResponse>) {
-        let known = match (self, cluster.as_mut()) {
-            (Self::Snapshot(snapshot), _) => {
-                *cluster = Some(*snapshot);
-                return;
-            }
-            (update, Some(known)) => (update, known),
-            (_, None) => return,
-        };
-        match known {
-            (Self::Snapshot(_), _) => {}
-            (Self::Node(node), known) => {
+        match (self, cluster) {
+            (Self::Snapshot(snapshot), cluster) => *cluster = Some(*snapshot),
+            (_, None) => {}
+            (Self::Node(node), Some(known)) => {
                 known.nodes.retain(|other| other.name != node.name);
                 if node.state != NodeState::Decommissioned {
                     known.nodes.push(*node);
                     known.nodes.sort_by(|one, other| one.name.cmp(&other.name));
                 }
             }
-            (Self::Group(group), known) => {
+            (Self::Group(group), Some(known)) => {
                 match known.groups.iter_mut().find(|other| other.group == group.group) {
                     Some(other) => *other = *group,
                     None => {
@@ -237,13 +214,13 @@ impl Update {
                     }
                 }
             }
-            (Self::Leader(leader), known) => {
+            (Self::Leader(leader), Some(known)) => {
                 if let Some(group) = known.groups.iter_mut().find(|group| group.group == leader.group) {
                     group.leader = leader.leader;
                     group.term = leader.term;
                 }
             }
-            (Self::Move(one), known) => {
+            (Self::Move(one), Some(known)) => {
                 known.moves.retain(|other| other.id != one.id);
                 if !one.phase.is_final() {
                     known.moves.push(*one);

@@ -40,16 +40,13 @@ pub struct Arguments {
 /// Runs the command. All files are read before the first change.
 pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let Arguments { folder, invite_staff, without_books, json, target } = arguments;
-    let names = ["hotel", "calendar-past", "calendar", "rooms", "feeds", "photos", "record-originals"];
-    let [hotel, past, future, rooms, feeds, photos, records] =
-        names.map(|name| lines(&folder, &format!("{name}.jsonl")));
-    let hotel = hotel?;
-    let calendars = [past?, future?];
-    let rooms = rooms?;
+    let hotel = lines(&folder, "hotel.jsonl")?;
+    let calendars = [lines(&folder, "calendar-past.jsonl")?, lines(&folder, "calendar.jsonl")?];
+    let rooms = lines(&folder, "rooms.jsonl")?;
     let faults = lines(&folder, "room-faults.jsonl")?;
-    let feeds = feeds?;
-    let photos = photos?;
-    let records = records?;
+    let feeds = lines(&folder, "feeds.jsonl")?;
+    let photos = lines(&folder, "photos.jsonl")?;
+    let records = lines(&folder, "record-originals.jsonl")?;
     let mut invoices = lines(&folder, "invoice-originals.jsonl")?;
     let reviews = lines(&folder, "reviews.jsonl")?;
     invoices.reverse();

@@ -11,7 +11,7 @@ use futures::future::BoxFuture;
 use futures::stream::{FuturesUnordered, StreamExt};
 use local_files::write_private;
 use rustix::process::{Pid, Signal};
-use tokio::process::{Child, ChildStdin, Command};
+use tokio::process::{ChildStdin, Command};
 use tokio::sync::mpsc;
 
 use super::{Arguments, Banner};
@@ -75,9 +75,7 @@ pub async fn run(arguments: &Arguments, dir: &Path, settings: Settings, count: u
     let mut exits = Exits::new();
     let mut running = Vec::new();
     for node in &plan.nodes {
-        let (child, started) = start(&plan, node)?;
-        exits.push(wait(node, started.pid, child));
-        running.push(started);
+        running.push(start(&plan, node, &exits)?);
     }
     let started = async {
         wait_until_listening(&plan, &mut exits).await?;
@@ -144,10 +142,9 @@ async fn change_process<'a>(
         {
             Outcome::Done
         }
-        ProcessChange::Start => match start(plan, node) {
-            Ok((child, started)) => {
+        ProcessChange::Start => match start(plan, node, exits) {
+            Ok(started) => {
                 println!("{} is started again: pid {}", node.name, started.pid);
-                exits.push(wait(node, started.pid, child));
                 running.push(started);
                 Outcome::Done
             }
@@ -156,7 +153,7 @@ async fn change_process<'a>(
     }
 }
 
-fn start<'a>(plan: &LocalCluster, node: &'a LocalNode) -> anyhow::Result<(Child, Running<'a>)> {
+fn start<'a>(plan: &LocalCluster, node: &'a LocalNode, exits: &Exits<'a>) -> anyhow::Result<Running<'a>> {
     std::fs::create_dir_all(&node.data).with_context(|| format!("making {}", node.data.display()))?;
     let path = node.data.join("node.log");
     let log = std::fs::OpenOptions::new().create(true).append(true).open(&path);
@@ -169,11 +166,8 @@ fn start<'a>(plan: &LocalCluster, node: &'a LocalNode) -> anyhow::Result<(Child,
     let mut child = command.spawn().with_context(|| format!("starting {}", node.name))?;
     let pid = child.id().context("a process has an id")?;
     let stdin = child.stdin.take();
-    Ok((child, Running { node, pid, stdin }))
-}
-
-fn wait(node: &LocalNode, pid: u32, mut child: Child) -> BoxFuture<'_, Exit<'_>> {
-    Box::pin(async move { Exit { node, pid, status: child.wait().await } })
+    exits.push(Box::pin(async move { Exit { node, pid, status: child.wait().await } }));
+    Ok(Running { node, pid, stdin })
 }
 
 fn program() -> anyhow::Result<std::path::PathBuf> {

@@ -74,9 +74,10 @@ pub struct BalancingResponse {
 }
 
 /// The state of automatic balancing.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Enum)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, Enum, strum::Display)]
 #[oai(rename_all = "snake_case")]
 #[serde(rename_all = "snake_case")]
+#[strum(serialize_all = "snake_case")]
 pub enum BalancingState {
     /// It fills new nodes and corrects lasting imbalances
     On,
