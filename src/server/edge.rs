@@ -63,7 +63,6 @@ pub fn http_server(server: &Server) -> anyhow::Result<edge::Server> {
         verifier: Arc::clone(&server.verifier),
         secret_hash: contracts::auth::client_secret_hash,
         cursors: services::cursors(&server.data.key),
-        observer: Arc::clone(&server.observer),
         http_address: server.settings.http.address.to_string(),
         data_dir: server.data.path.clone(),
         local: Arc::<DataDir>::clone(&server.data),
@@ -78,7 +77,7 @@ pub fn http_server(server: &Server) -> anyhow::Result<edge::Server> {
             )
         }),
     };
-    let http = api_docs::mount(cluster_api::mount(http, dependencies))?;
+    let http = api_docs::mount(cluster_api::mount(http, dependencies, &server.observer))?;
     let node = Arc::clone(&server.node);
     let observer = Arc::clone(&server.observer);
     let notice = move || {

@@ -20,69 +20,55 @@ pub fn problems(
     view: &LocalView,
     replace_after_secs: Option<u32>,
 ) -> Vec<Problem> {
-    let mut found: Vec<Problem> = all_of(ProblemKind::Outage, without_majority(cluster)).collect();
-    found.extend(cluster.groups.iter().filter_map(|one| group(one, view)));
-    found.extend(all_of(ProblemKind::Damage, cluster.groups.iter().filter_map(failed_check)));
+    let mut problems: Vec<Problem> = all_of(ProblemKind::Outage, without_majority(cluster)).collect();
+    problems.extend(cluster.groups.iter().filter_map(|one| group(one, view)));
+    problems.extend(all_of(ProblemKind::Damage, cluster.groups.iter().filter_map(failed_check)));
     let held: Vec<&str> =
         cluster.groups.iter().filter(|group| group.effects_held).map(|group| group.group.as_str()).collect();
     if !held.is_empty() {
-        found.push(Problem::new(ProblemKind::Held, format!(
+        problems.push(Problem::new(ProblemKind::Held, format!(
             "emails and payments of {} are held back, because the store is restored or copied: stop the original, see in `auberge backup list` that you need no newer backup, then run `auberge restore --take-over --running`",
             held.join(", ")
         )));
     }
     for node in cluster.nodes.iter().filter(|node| node.state == NodeState::Down) {
-        found.push(Problem::new(
-            ProblemKind::Node,
-            match replace_after_secs.filter(|_| node.groups > 0) {
-                Some(secs) => format!(
-                    "{} is down; its replicas are replaced after {secs} s, where other nodes can take them",
-                    node.name
-                ),
-                None => format!("{} is down", node.name),
-            },
-        ));
+        let detail = match replace_after_secs.filter(|_| node.groups > 0) {
+            Some(secs) => format!(
+                "{} is down; its replicas are replaced after {secs} s, where other nodes can take them",
+                node.name
+            ),
+            None => format!("{} is down", node.name),
+        };
+        problems.push(Problem::new(ProblemKind::Node, detail));
     }
     for node in &cluster.nodes {
         // Once for each pair.
         for other in node.unconnected.iter().filter(|other| **other > node.name) {
-            found.push(Problem::new(ProblemKind::Node, format!(
+            problems.push(Problem::new(ProblemKind::Node, format!(
                 "{} and {other} cannot reach each other directly: calls between them go through another node",
                 node.name
             )));
         }
     }
-    let fewer = cluster
-        .groups
-        .iter()
-        .filter(|group| group.leader.is_some() && group.voters_up < group.replicas_wanted);
-    match fewer.clone().count() {
-        0 => {}
-        1 => found.extend(all_of(
-            ProblemKind::Node,
-            fewer.map(|group| {
-                format!(
-                    "{} has {} of {} replicas that can be reached",
-                    group.group, group.voters_up, group.replicas_wanted
-                )
-            }),
-        )),
-        count => {
-            found.push(Problem::new(
-                ProblemKind::Node,
-                format!("{count} groups have too few reachable replicas"),
-            ));
+    let lacks_replicas =
+        |group: &&GroupResponse| group.leader.is_some() && group.voters_up < group.replicas_wanted;
+    let fewer = match cluster.groups.iter().filter(lacks_replicas).collect::<Vec<_>>()[..] {
+        [] => None,
+        [GroupResponse { group, voters_up, replicas_wanted, .. }] => {
+            Some(format!("{group} has {voters_up} of {replicas_wanted} replicas that can be reached"))
         }
-    }
+        ref groups => Some(format!("{} groups have too few reachable replicas", groups.len())),
+    };
+    problems.extend(all_of(ProblemKind::Node, fewer));
     for node in &cluster.nodes {
         if let Some(free) = node.disk_free_bytes.filter(|free| *free < DISK_LOW) {
-            found.push(Problem::new(
+            problems.push(Problem::new(
                 ProblemKind::Disk,
                 format!("{} has {} MB of free disk space", node.name, free / 1_000_000),
             ));
         }
     }
-    found
+    problems
 }
 
 /// Problems of one kind.

@@ -3,14 +3,15 @@
 
 use std::sync::Arc;
 
-use edge::{ApiError, Problem, problem_types};
+use edge::ApiError;
 use poem::http::StatusCode;
 use poem::{Body, Response, handler};
 use protocol::Principal;
-use replica::{ClusterSnapshot, SnapshotError};
+use replica::ClusterSnapshot;
 
 use crate::attention;
 use crate::context::{Context, allows};
+use crate::problems::unavailable;
 use crate::{Export, MANAGE};
 
 /// The header that names the damaged groups, which are empty in the archive.
@@ -40,16 +41,6 @@ pub async fn stream(request: &poem::Request, context: poem::web::Data<&Context>)
     Ok(response.body(Body::from_async_read(reader)))
 }
 
-fn no_backup(why: &str) -> ApiError {
-    Problem::new(&problem_types::CONFLICT).detail(format!("No backup was made: {why}.")).into()
-}
-
-/// The error names groups and nodes, which are not secret.
-fn unavailable(error: &SnapshotError) -> ApiError {
-    let detail = format!("The backup failed: {error}. Nothing was changed; retry later.");
-    Problem::new(&problem_types::UNAVAILABLE).detail(detail).retry_after(10).into()
-}
-
 /// Takes over from other instances of the store, and releases the effects that a restore holds back, in every group.
 #[handler]
 pub async fn release_effects(
@@ -58,11 +49,9 @@ pub async fn release_effects(
 ) -> poem::Result<Response> {
     let caller = edge::Caller::of(request)?;
     let by = allows(&context.verifier, caller.token(), MANAGE)?;
-    let failed = |why: String| {
-        let detail = format!("{why}. Safe to retry: effects that were released stay released.");
-        ApiError::from(Problem::new(&problem_types::UNAVAILABLE).detail(detail).retry_after(5))
-    };
-    (context.take_over)(by).await.map_err(failed)?;
+    (context.take_over)(by).await.map_err(|why| {
+        unavailable(format!("{why}. Safe to retry: effects that were released stay released."), 5)
+    })?;
     Ok(StatusCode::NO_CONTENT.into())
 }
 
@@ -77,7 +66,10 @@ impl Context {
         self.check_no_poison()?;
         let damaged = self.node.damaged_groups();
         let (omitted, groups) = self.local.groups().into_iter().partition(|group| damaged.contains(group));
-        let snapshot = self.node.take_snapshot(groups).await.map_err(|error| unavailable(&error))?;
+        // The error names groups and nodes, which are not secret.
+        let snapshot = self.node.take_snapshot(groups).await.map_err(|error| {
+            unavailable(format!("The backup failed: {error}. Nothing was changed; retry later."), 10)
+        })?;
         // While the security log itself is damaged, the log of the process has the only record.
         if !damaged.contains("events/0") {
             self.record_export(by, export, backup).await?;
@@ -88,7 +80,7 @@ impl Context {
     fn check_no_poison(&self) -> Result<(), ApiError> {
         let view = self.local_view();
         let remedy = view.groups().find_map(|group| attention::poison_remedy(&view, group));
-        remedy.map_or(Ok(()), |remedy| Err(no_backup(&remedy)))
+        remedy.map_or(Ok(()), |remedy| Err(ApiError::conflict(format!("No backup was made: {remedy}."))))
     }
 
     /// Adds an export to the security log. While that works, no archive is written or sent without its entry.
@@ -99,8 +91,7 @@ impl Context {
         backup: Option<&str>,
     ) -> Result<(), ApiError> {
         self.security_log.record(by, export, backup).await.map_err(|why| {
-            let detail = format!("The backup cannot be recorded in the security log: {why}. Retry later.");
-            Problem::new(&problem_types::UNAVAILABLE).detail(detail).retry_after(10).into()
+            unavailable(format!("The backup cannot be recorded in the security log: {why}. Retry later."), 10)
         })
     }
 }

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use cluster_model::{ConfirmedClock, ResetGroup};
 use directory::RecordClockReset;
-use edge::{ApiError, Json, Problem, problem_types};
+use edge::Json;
 use futures::future::join_all;
 use group::engine::AHEAD_MAX_MILLIS;
 use poem::{IntoResponse, Response, handler};
@@ -18,6 +18,7 @@ use replica::{Node, Task};
 use crate::context::{Context, allows};
 use crate::local_view::LocalView;
 use crate::peers::PeerRequest;
+use crate::problems::unavailable;
 use crate::{RECOVER, SecurityLog};
 
 /// How long the leader of a group may take to set its clock back.
@@ -34,8 +35,7 @@ pub async fn confirm(request: &poem::Request, context: poem::web::Data<&Context>
     let node = context.local.name();
     let groups = confirm_clock(&context.node, &node, &context.data_dir, &*context.security_log, &by).await;
     let groups = groups.map_err(|why| {
-        let detail = format!("{why}. Safe to retry: clocks that were set back stay right.");
-        ApiError::from(Problem::new(&problem_types::UNAVAILABLE).detail(detail).retry_after(5))
+        unavailable(format!("{why}. Safe to retry: clocks that were set back stay right."), 5)
     })?;
     // In the end: the directory's own clock may have been ahead.
     for ResetGroup { group, ahead_secs } in groups.iter().filter(|_| !context.is_single_node()) {

@@ -1,15 +1,13 @@
 //! The context shared by the operations.
 
-use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
 use cluster_model::{ClusterResponse, ClusterState, Problem, ProblemKind};
 use directory::{Contract as Directory, GetState, Operation, RecordOperation, State};
-use edge::{ApiError, Cursors, SignedIn};
-use group::{Call, Client};
+use edge::{ApiError, SignedIn};
+use group::Call;
 use protocol::{Access, Principal, Timestamp, Variant};
-use replica::Node;
 use token::{Rejected, Verifier};
 use tokio::time::Instant;
 
@@ -19,7 +17,7 @@ use crate::local_view::LocalView;
 use crate::replies::Replies;
 use crate::upgrade::Records;
 use crate::view::{self, ClusterIdentity};
-use crate::{Dependencies, Guard, LocalNode, SecurityLog, TakeOver, problems};
+use crate::{Dependencies, Guard, problems};
 
 /// Timeout for reading the directory's state.
 const STATE_MAX: Duration = Duration::from_secs(2);
@@ -32,77 +30,21 @@ const RECORD_ATTEMPTS: u32 = 60;
 const RECORD_AGAIN: Duration = Duration::from_secs(1);
 
 /// Shared by all operations. Cheap to clone.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Deref)]
 pub struct Context {
-    /// This node's groups, and the status of other nodes.
-    pub node: Arc<Node>,
-    /// Verifies tokens, and issues those of operators.
-    pub verifier: Arc<Verifier>,
-    /// The hash of a client's secret, as `auth` stores it.
-    pub secret_hash: fn(&str) -> [u8; 32],
-    /// The process that serves the API.
-    pub local: Arc<dyn LocalNode>,
-    /// Replaces other instances of the store.
-    pub take_over: TakeOver,
-    /// Encodes and decodes the cursors of lists.
-    pub cursors: Cursors,
-    client: Client,
-    http_address: String,
-    /// Where this node's data is.
-    pub data_dir: PathBuf,
+    #[deref]
+    pub dependencies: Arc<Dependencies>,
     /// The history of node metrics.
     pub history: History,
     /// The backups on this node's disk.
     pub backups: Arc<BackupFiles>,
-    pub remove_erased_files: crate::RemoveErasedFiles,
     /// This node's record of the latest upgrade.
     pub upgrades: Arc<Records>,
-    /// Records exports and upgrades.
-    pub security_log: Arc<dyn SecurityLog>,
     /// For retries of operations that are no command.
     pub replies: Replies,
 }
 
 impl Context {
-    pub fn new(
-        dependencies: Dependencies,
-        history: History,
-        backups: Arc<BackupFiles>,
-        upgrades: Arc<Records>,
-    ) -> Self {
-        let Dependencies {
-            node,
-            client,
-            verifier,
-            secret_hash,
-            cursors,
-            http_address,
-            data_dir,
-            local,
-            remove_erased_files,
-            security_log,
-            take_over,
-            ..
-        } = dependencies;
-        Self {
-            node,
-            verifier,
-            secret_hash,
-            local,
-            take_over,
-            cursors,
-            client,
-            http_address,
-            data_dir,
-            history,
-            backups,
-            upgrades,
-            remove_erased_files,
-            security_log,
-            replies: Replies::default(),
-        }
-    }
-
     /// Whether this is a single node, without a directory and without moves.
     pub fn is_single_node(&self) -> bool {
         self.client.shards_of(directory::SERVICE).is_none()
@@ -201,17 +143,12 @@ impl Context {
     }
 
     fn identity(&self) -> ClusterIdentity {
-        let name = self.local.cluster_name().unwrap_or_else(|| "auberge".to_owned());
-        let epoch = self.local.epoch();
-        let groups = self.local.groups();
-        let single_node = self.is_single_node();
-        let has_processes = self.local.has_processes();
         ClusterIdentity {
-            name,
-            epoch,
-            groups,
-            single_node,
-            has_processes,
+            name: self.local.cluster_name().unwrap_or_else(|| "auberge".to_owned()),
+            epoch: self.local.epoch(),
+            groups: self.local.groups(),
+            single_node: self.is_single_node(),
+            has_processes: self.local.has_processes(),
             damage_advice: self.node.damage_advice(),
         }
     }

@@ -16,9 +16,7 @@ use futures::stream::{self, BoxStream, StreamExt};
 use group::Call;
 use poem::http::header;
 use poem::{Body, IntoResponse, Request, Response};
-use poem_openapi::registry::{
-    MetaMediaType, MetaResponse, MetaResponses, MetaSchema, MetaSchemaRef, Registry,
-};
+use poem_openapi::registry::{MetaResponses, MetaSchema, Registry};
 use poem_openapi::types::ToJSON;
 use poem_openapi::{ApiResponse, OpenApi};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
@@ -101,17 +99,17 @@ impl Change {
 
 /// The changes between two states, except for figures.
 pub fn changes(before: &ClusterResponse, now: &ClusterResponse) -> Vec<Change> {
-    let mut found = Vec::new();
+    let mut events = Vec::new();
     let known: BTreeMap<&str, &NodeResponse> =
         before.nodes.iter().map(|node| (node.name.as_str(), node)).collect();
     for node in &now.nodes {
         if known.get(node.name.as_str()).is_none_or(|previous| still_node(previous) != still_node(node)) {
-            found.push(Change::Node(Box::new(node.clone())));
+            events.push(Change::Node(Box::new(node.clone())));
         }
     }
     for gone in before.nodes.iter().filter(|node| now.nodes.iter().all(|other| other.name != node.name)) {
         let gone = NodeResponse { state: NodeState::Decommissioned, ..gone.clone() };
-        found.push(Change::Node(Box::new(gone)));
+        events.push(Change::Node(Box::new(gone)));
     }
     let known: BTreeMap<&str, &GroupResponse> =
         before.groups.iter().map(|group| (group.group.as_str(), group)).collect();
@@ -120,10 +118,10 @@ pub fn changes(before: &ClusterResponse, now: &ClusterResponse) -> Vec<Change> {
         if previous.is_none_or(|previous| {
             previous.leader != group.leader || previous.leader.is_some() && previous.term != group.term
         }) {
-            found.push(Change::Leader(leader(group)));
+            events.push(Change::Leader(leader(group)));
         }
         if previous.is_none_or(|previous| still_group(previous) != still_group(group)) {
-            found.push(Change::Group(Box::new(group.clone())));
+            events.push(Change::Group(Box::new(group.clone())));
         }
     }
     let known: BTreeMap<&str, &MoveResponse> =
@@ -131,9 +129,9 @@ pub fn changes(before: &ClusterResponse, now: &ClusterResponse) -> Vec<Change> {
     for one in
         now.moves.iter().filter(|one| known.get(one.id.as_str()).is_none_or(|previous| previous != one))
     {
-        found.push(Change::Move(Box::new(one.clone())));
+        events.push(Change::Move(Box::new(one.clone())));
     }
-    found
+    events
 }
 
 /// Nodes and groups of which only figures changed between two states.
@@ -266,37 +264,37 @@ impl Watch {
         if let Some(previous) = &self.sent {
             hide_transfers(previous, &mut now, &mut self.leaderless);
         }
-        let found = match &self.sent {
+        let events = match &self.sent {
             None => vec![Change::Snapshot(Box::new(now.clone()))],
             Some(previous) => {
-                let mut found = changes(previous, &now);
-                found.extend(self.ended(&call, previous, &now).await);
+                let mut events = changes(previous, &now);
+                events.extend(self.ended(&call, previous, &now).await);
                 if at.duration_since(self.figures_at) >= FIGURES_EVERY {
                     let before = self.figures.as_ref().unwrap_or(previous);
-                    found.extend(figures(before, &now));
+                    events.extend(figures(before, &now));
                     self.figures = Some(now.clone());
                     self.figures_at = at;
                 }
-                found
+                events
             }
         };
         let here = now.answered_by.clone();
         self.sent = Some(now);
         let frame =
             |change: &Change| change.frame(&format!("{here}-{}", NUMBER.fetch_add(1, Ordering::Relaxed)));
-        found.iter().map(frame).collect()
+        events.iter().map(frame).collect()
     }
 
     /// Moves that ended since the previous state.
     async fn ended(&self, call: &Call, before: &ClusterResponse, now: &ClusterResponse) -> Vec<Change> {
-        let mut found = Vec::new();
+        let mut events = Vec::new();
         for one in before.moves.iter().filter(|one| now.moves.iter().all(|other| other.id != one.id)) {
             let Ok(id) = one.id.parse() else { continue };
             if let Ok(record) = self.context.call(call, GetMove { id }).await {
-                found.push(Change::Move(Box::new((&*record).into())));
+                events.push(Change::Move(Box::new((&*record).into())));
             }
         }
-        found
+        events
     }
 }
 
@@ -321,19 +319,7 @@ impl ApiResponse for EventStream {
             description: Some("Server-sent events; the data of each is JSON."),
             ..MetaSchema::new("string")
         };
-        let content = vec![MetaMediaType {
-            content_type: "text/event-stream",
-            schema: MetaSchemaRef::Inline(Box::new(schema)),
-        }];
-        MetaResponses {
-            responses: vec![MetaResponse {
-                description: "Events, until the token or the server ends",
-                status: Some(200),
-                status_range: None,
-                content,
-                headers: Vec::new(),
-            }],
-        }
+        crate::streamed("text/event-stream", schema, "Events, until the token or the server ends")
     }
 
     fn register(_registry: &mut Registry) {}

@@ -4,7 +4,7 @@ use std::time::{Duration, Instant};
 
 use cluster_model::{GroupResponse, Recovery, Release, ReleaseAction};
 use directory::{Operation, RecordRecovery, State};
-use edge::{ApiError, Json, NoContent, OptionalLimit, Page, Paging, Problem, SignedIn, problem_types};
+use edge::{ApiError, Json, NoContent, OptionalLimit, Page, Paging, Problem, SignedIn};
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query as Param};
 
@@ -85,9 +85,7 @@ impl GroupsApi {
             context.local_view().leader(&group).map(|(_, leader)| leader.parked.clone()).unwrap_or_default();
         // The status of a group is up to a second old.
         if !parked.iter().any(|(number, _)| *number == row.0) && !context.is_parked(&group, row.0).await? {
-            return Err(Problem::new(&problem_types::NOT_FOUND)
-                .detail("There is no such parked row.")
-                .into());
+            return Err(ApiError::not_found("There is no such parked row."));
         }
         let again = release.0.action == ReleaseAction::Retry;
         context.release(&group, row.0, again).await?;
@@ -130,13 +128,11 @@ impl GroupsApi {
         if let Some((node, _)) = view.replicas(&group).find(|(_, replica)| replica.applied >= index) {
             let detail =
                 format!("The replica on {node} has applied this entry: run its version on the other nodes.");
-            return Err(Problem::new(&problem_types::CONFLICT).detail(detail).into());
+            return Err(ApiError::conflict(detail));
         }
-        context.node.skip_turn(&group, poison.turn).await.map_err(|error| {
-            Problem::new(&problem_types::UNAVAILABLE)
-                .detail(format!("The decision cannot be stored: {error}."))
-                .retry_after(5)
-        })?;
+        let skipped = context.node.skip_turn(&group, poison.turn).await;
+        skipped
+            .map_err(|error| problems::unavailable(format!("The decision cannot be stored: {error}."), 5))?;
         tracing::warn!(group, index, by = by.subject, "audit: log entry skipped");
         context.record(&caller, &group, Operation::EntrySkipped { index });
         Ok(attempt.keep(NoContent))
@@ -167,8 +163,7 @@ impl GroupsApi {
         if context.is_single_node() {
             let remedy =
                 crate::attention::remedy(&context.local_view(), &name, true, &context.node.damage_advice());
-            let conflict =
-                |remedy| Problem::new(&problem_types::CONFLICT).detail(format!("{remedy}.")).into();
+            let conflict = |remedy| ApiError::conflict(format!("{remedy}."));
             return Err(remedy.map_or_else(problems::single_node, conflict));
         }
         if !accept_data_loss {
@@ -212,8 +207,7 @@ async fn unrecorded(
         if its_own {
             return Ok(None);
         }
-        let first = "The directory does not answer: recover directory/0 first.";
-        return Err(Problem::new(&problem_types::UNAVAILABLE).detail(first).retry_after(5).into());
+        return Err(problems::unavailable("The directory does not answer: recover directory/0 first.", 5));
     };
     let view = context.local_view();
     let leads = view.leader(name).filter(|(node, leader)| *node == on && leader.voters.len() == 1);

@@ -47,6 +47,7 @@ use std::sync::Arc;
 use futures::future::BoxFuture;
 use group::Client;
 use poem_openapi::Tags;
+use poem_openapi::registry::{MetaMediaType, MetaResponse, MetaResponses, MetaSchema, MetaSchemaRef};
 use protocol::{Access, scope};
 use replica::{ClusterSnapshot, Node};
 use serde::{Deserialize, Serialize};
@@ -100,8 +101,6 @@ pub struct Dependencies {
     pub take_over: TakeOver,
     /// Records exports and upgrades.
     pub security_log: Arc<dyn SecurityLog>,
-    /// Gives the process the state of the cluster, once the API is mounted.
-    pub observer: Arc<Observer>,
 }
 
 /// The security log, which a service keeps.
@@ -220,15 +219,15 @@ pub enum ProcessChange {
     Start,
 }
 
-/// Mounts the API on a running node's server.
-pub fn mount(server: edge::Server, dependencies: Dependencies) -> edge::Server {
+/// Mounts the API on a running node's server. From then on, `observer` gives the process the state of the cluster.
+pub fn mount(server: edge::Server, dependencies: Dependencies, observer: &Observer) -> edge::Server {
     let history = history::start(&dependencies.node, dependencies.local.name(), &dependencies.data_dir);
     let backups = BackupFiles::new(&dependencies.data_dir, Arc::clone(&dependencies.local));
     let upgrades =
         upgrade::Records::start(&dependencies.node, &dependencies.local, &dependencies.security_log);
-    peers::respond(&dependencies.node, &history, &backups, &dependencies.remove_erased_files, &upgrades);
-    let observer = Arc::clone(&dependencies.observer);
-    let context = Context::new(dependencies, history, backups, upgrades);
+    let dependencies = Arc::new(dependencies);
+    let context = Context { dependencies, history, backups, upgrades, replies: replies::Replies::default() };
+    peers::respond(&context);
     observer.attach(context.clone());
     let measured = context.clone();
     let node = Arc::clone(&context.node);
@@ -283,6 +282,14 @@ fn apis(server: edge::Server, context: Option<&Context>) -> edge::Server {
         ),
     );
     server.service(NAME, TITLE, all).problems(problems::ALL)
+}
+
+/// Documents a response whose body is streamed.
+fn streamed(content_type: &'static str, schema: MetaSchema, description: &'static str) -> MetaResponses {
+    let content = vec![MetaMediaType { content_type, schema: MetaSchemaRef::Inline(Box::new(schema)) }];
+    let response =
+        MetaResponse { description, status: Some(200), status_range: None, content, headers: Vec::new() };
+    MetaResponses { responses: vec![response] }
 }
 
 /// Gives an operation the context once its caller is authorized; without a context where the API is only described.

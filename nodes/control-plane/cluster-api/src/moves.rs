@@ -8,6 +8,7 @@ use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query as Param};
 use protocol::Timestamp;
 
+use crate::context::Context;
 use crate::{Guard, MANAGE, READ, Tag, problems};
 
 /// Operations on moves.
@@ -81,10 +82,7 @@ impl MovesApi {
         move_id: Path<String>,
     ) -> Result<Json<MoveResponse>, ApiError> {
         let (context, _) = self.0.authorize(&caller, READ)?;
-        let id = id(&move_id.0)?;
-        if context.is_single_node() {
-            return Err(problems::problem(directory::Refusal::NoSuchMove { id }).into());
-        }
+        let id = parse_id(context, &move_id.0)?;
         context.call(&caller.call(), GetMove { id }).await.map(|record| Json((&*record).into()))
     }
 
@@ -99,10 +97,7 @@ impl MovesApi {
         move_id: Path<String>,
     ) -> Result<Accepted<MoveResponse>, ApiError> {
         let (context, _) = self.0.authorize(&caller, MANAGE)?;
-        let id = id(&move_id.0)?;
-        if context.is_single_node() {
-            return Err(problems::problem(directory::Refusal::NoSuchMove { id }).into());
-        }
+        let id = parse_id(context, &move_id.0)?;
         context.call(&caller.call(), CancelMove { id }).await.map(|record| accepted(&record))
     }
 }
@@ -111,7 +106,11 @@ fn accepted(record: &MoveRecord) -> Accepted<MoveResponse> {
     Accepted { location: format!("/v1/cluster/moves/{}", record.id), value: record.into() }
 }
 
-/// A malformed id is answered like an unknown one.
-fn id(text: &str) -> Result<MoveId, ApiError> {
-    text.parse().map_err(|_| ApiError::not_found("There is no such move: ids look like mov_17."))
+/// A malformed id is answered like an unknown one. A single node has no moves.
+fn parse_id(context: &Context, text: &str) -> Result<MoveId, ApiError> {
+    let id = text.parse().map_err(|_| ApiError::not_found("There is no such move: ids look like mov_17."))?;
+    if context.is_single_node() {
+        return Err(problems::problem(directory::Refusal::NoSuchMove { id }).into());
+    }
+    Ok(id)
 }

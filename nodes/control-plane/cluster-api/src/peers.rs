@@ -7,6 +7,7 @@ use replica::{Node, OutboxList, Respond};
 use serde::{Deserialize, Serialize};
 
 use crate::backups::BackupFiles;
+use crate::context::Context;
 use crate::history::History;
 use crate::upgrade::{Records, UpgradeRecord};
 use crate::vacuum::{RemoveErasedFiles, vacuum_now};
@@ -35,42 +36,37 @@ pub enum PeerRequest {
 }
 
 /// Responds to the requests of other nodes from now on.
-pub fn respond(
-    node: &Arc<Node>,
-    history: &History,
-    backups: &Arc<BackupFiles>,
-    files: &RemoveErasedFiles,
-    upgrades: &Arc<Records>,
-) {
-    let upgrades = Arc::clone(upgrades);
-    let files = Arc::clone(files);
-    let history = history.clone();
-    let backups = Arc::clone(backups);
-    let own = Arc::downgrade(node);
+pub fn respond(context: &Context) {
+    let responder = Arc::new(Responder {
+        node: Arc::downgrade(&context.node),
+        history: context.history.clone(),
+        backups: Arc::clone(&context.backups),
+        files: Arc::clone(&context.remove_erased_files),
+        upgrades: Arc::clone(&context.upgrades),
+    });
     let respond: Respond = Arc::new(move |bytes| {
-        let history = history.clone();
-        let backups = Arc::clone(&backups);
-        let own = Weak::clone(&own);
-        let files = Arc::clone(&files);
-        let upgrades = Arc::clone(&upgrades);
+        let responder = Arc::clone(&responder);
         Box::pin(async move {
             let request = codec::decode(&bytes).map_err(|unreadable| unreadable.to_string())?;
-            let responding = move || response(request, &own, &history, &backups, &files, &upgrades);
+            let responding = move || response(request, &responder);
             tokio::task::spawn_blocking(responding).await.map_err(|panicked| panicked.to_string())?
         })
     });
-    node.respond_with(respond);
+    context.node.respond_with(respond);
+}
+
+/// The parts of a [`Context`] that the node may own without owning itself.
+struct Responder {
+    node: Weak<Node>,
+    history: History,
+    backups: Arc<BackupFiles>,
+    files: RemoveErasedFiles,
+    upgrades: Arc<Records>,
 }
 
 /// May block.
-fn response(
-    request: PeerRequest,
-    node: &Weak<Node>,
-    history: &History,
-    backups: &Arc<BackupFiles>,
-    files: &RemoveErasedFiles,
-    upgrades: &Records,
-) -> Result<Vec<u8>, String> {
+fn response(request: PeerRequest, responder: &Responder) -> Result<Vec<u8>, String> {
+    let Responder { node, history, backups, files, upgrades } = responder;
     Ok(match request {
         PeerRequest::Samples { of, after } => codec::encode(&history.after(&of, after)),
         PeerRequest::Backups => {

@@ -62,64 +62,57 @@ pub fn single_node() -> ApiError {
         .into()
 }
 
+/// 503, with an explanation.
+pub fn unavailable(detail: impl Into<String>, retry_after_secs: u32) -> ApiError {
+    Problem::new(&problem_types::UNAVAILABLE).detail(detail.into()).retry_after(retry_after_secs).into()
+}
+
 /// The problem document of a refusal.
 pub fn problem(refusal: Refusal) -> Problem {
     let detail = sentence(&refusal);
+    let explained = |kind| Problem::new(kind).detail(detail);
+    let not_found = |detail: &'static str| Problem::new(&problem_types::NOT_FOUND).detail(detail);
     match refusal {
-        Refusal::NotInitialized => Problem::new(&NOT_FOUNDED).detail(detail),
-        Refusal::AlreadyInitialized { .. } => Problem::new(&problem_types::CONFLICT).detail(detail),
-        Refusal::Fixed(_) => Problem::new(&FIXED).detail(detail),
+        Refusal::NotInitialized => explained(&NOT_FOUNDED),
+        Refusal::AlreadyInitialized { .. } => explained(&problem_types::CONFLICT),
+        Refusal::Fixed(_) => explained(&FIXED),
         Refusal::Invalid(why) => Problem::new(&problem_types::INVALID).field(
             format!("/{}", why.field()),
             "invalid",
             why.to_string(),
         ),
         // The names in these refusals are the client's input, which is not echoed.
-        Refusal::NoSuchNode { .. } => {
-            Problem::new(&problem_types::NOT_FOUND).detail("There is no node with this name.")
-        }
-        Refusal::NoSuchGroup { .. } => {
-            Problem::new(&problem_types::NOT_FOUND).detail("There is no group with this name.")
-        }
-        Refusal::NoSuchMove { .. } => Problem::new(&problem_types::NOT_FOUND)
-            .detail("There is no move with this id, or it was dropped."),
-        Refusal::WrongIdentity { .. } | Refusal::Decommissioned { .. } => {
-            Problem::new(&WRONG_NODE).detail(detail)
-        }
-        Refusal::Cordoned { .. } => Problem::new(&NODE_CORDONED).detail(detail),
-        Refusal::NodeDown { .. } => Problem::new(&NODE_DOWN).detail(detail),
+        Refusal::NoSuchNode { .. } => not_found("There is no node with this name."),
+        Refusal::NoSuchGroup { .. } => not_found("There is no group with this name."),
+        Refusal::NoSuchMove { .. } => not_found("There is no move with this id, or it was dropped."),
+        Refusal::WrongIdentity { .. } | Refusal::Decommissioned { .. } => explained(&WRONG_NODE),
+        Refusal::Cordoned { .. } => explained(&NODE_CORDONED),
+        Refusal::NodeDown { .. } => explained(&NODE_DOWN),
         // The title of the type says the rest.
         Refusal::OneAtATime { other, state } => {
             Problem::new(&ONE_AT_A_TIME).detail(format!("`{other}` is {state}.")).with("other", &other)
         }
-        Refusal::AlreadyThere { .. } | Refusal::NotThere { .. } => Problem::new(&WRONG_PLACE).detail(detail),
-        Refusal::Busy { id, .. } => Problem::new(&MOVING).detail(detail).with("move_id", &id.to_string()),
-        Refusal::Quorum { group, live, voters, needed } => Problem::new(&QUORUM)
-            .detail(detail)
+        Refusal::AlreadyThere { .. } | Refusal::NotThere { .. } => explained(&WRONG_PLACE),
+        Refusal::Busy { id, .. } => explained(&MOVING).with("move_id", &id.to_string()),
+        Refusal::Quorum { group, live, voters, needed } => explained(&QUORUM)
             .with("group", &group)
             .with("live", &live)
             .with("voters", &voters)
             .with("needed", &needed),
-        Refusal::FreeDisk { free_bytes, needed_bytes, .. } => Problem::new(&DISK)
-            .detail(detail)
-            .with("free_bytes", &free_bytes)
-            .with("needed_bytes", &needed_bytes),
-        Refusal::Rule { .. } => Problem::new(&RULE).detail(detail),
-        Refusal::NoPlace { .. } => Problem::new(&NO_PLACE).detail(detail),
-        Refusal::NotBootstrapped { .. } => Problem::new(&UNFOUNDED).detail(detail),
-        Refusal::TooLate { phase, .. } => {
-            Problem::new(&TOO_LATE).detail(detail).with("phase", &phase.to_string())
+        Refusal::FreeDisk { free_bytes, needed_bytes, .. } => {
+            explained(&DISK).with("free_bytes", &free_bytes).with("needed_bytes", &needed_bytes)
         }
+        Refusal::Rule { .. } => explained(&RULE),
+        Refusal::NoPlace { .. } => explained(&NO_PLACE),
+        Refusal::NotBootstrapped { .. } => explained(&UNFOUNDED),
+        Refusal::TooLate { phase, .. } => explained(&TOO_LATE).with("phase", &phase.to_string()),
         Refusal::AtRisk { groups } => {
             let keeps_majorities = groups.iter().all(GroupAtRisk::has_quorum);
             let groups: Vec<_> = groups.iter().map(GroupAtRiskResponse::from).collect();
-            Problem::new(if keeps_majorities { &NO_SPARE } else { &QUORUM })
-                .detail(detail)
-                .with("groups", &groups)
+            explained(if keeps_majorities { &NO_SPARE } else { &QUORUM }).with("groups", &groups)
         }
         // Only the reconciler causes these.
-        Refusal::Stale { .. } => Problem::new(&problem_types::CONFLICT).detail(detail),
-        Refusal::TooMany { .. } => Problem::new(&problem_types::CONFLICT).detail(detail),
+        Refusal::Stale { .. } | Refusal::TooMany { .. } => explained(&problem_types::CONFLICT),
     }
 }
 

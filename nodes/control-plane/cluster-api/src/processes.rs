@@ -2,7 +2,7 @@
 //! machine. Neither needs the directory: a cluster without a majority gets its nodes back this way.
 
 use directory::Operation;
-use edge::{ApiError, NoContent, Problem, SignedIn, problem_types};
+use edge::{ApiError, NoContent, Problem, SignedIn};
 use poem_openapi::OpenApi;
 use poem_openapi::param::Path;
 
@@ -68,8 +68,7 @@ impl ProcessesApi {
             if error.kind() == std::io::ErrorKind::NotFound {
                 return problems::problem(directory::Refusal::NoSuchNode { node: node.clone() }).into();
             }
-            let detail = format!("The process was not changed: {error}.");
-            ApiError::from(Problem::new(&problem_types::UNAVAILABLE).detail(detail).retry_after(5))
+            problems::unavailable(format!("The process was not changed: {error}."), 5)
         })?;
         if change == ProcessChange::Start {
             context.record(caller, &node, Operation::NodeStarted);

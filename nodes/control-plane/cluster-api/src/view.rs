@@ -263,6 +263,10 @@ pub fn node(
     let profile = record.map(|record| &record.profile);
     let status = observed.and_then(|observed| observed.status.as_deref());
     let info = status.map(|status| &status.info);
+    // A node's own report is newer than the directory's record.
+    let reported = info.map(|info| (&info.zone, &info.labels, &info.version));
+    let recorded = profile.map(|profile| (&profile.zone, &profile.labels, &profile.version));
+    let described = reported.or(recorded);
     let mine = || groups.iter().flat_map(|group| &group.replicas).filter(|replica| replica.node == name);
     NodeResponse {
         name: name.to_owned(),
@@ -273,23 +277,14 @@ pub fn node(
         link_address: profile
             .map(|profile| profile.address.clone())
             .or_else(|| info.map(|info| info.address.clone()).filter(|address| !address.is_empty())),
-        zone: info
-            .map(|info| info.zone.clone())
-            .or_else(|| profile.map(|profile| profile.zone.clone()))
-            .unwrap_or_default(),
-        labels: info
-            .map(|info| info.labels.clone())
-            .or_else(|| profile.map(|profile| profile.labels.clone()))
-            .unwrap_or_default(),
+        zone: described.map(|(zone, ..)| zone.clone()).unwrap_or_default(),
+        labels: described.map(|(_, labels, _)| labels.clone()).unwrap_or_default(),
         state,
         unconnected: connections.missing(name).to_vec(),
         safe_to_stop: unsafe_because.is_none(),
         quorum,
         unsafe_because,
-        version: info
-            .map(|info| info.version.clone())
-            .or_else(|| profile.map(|profile| profile.version.clone()))
-            .unwrap_or_default(),
+        version: described.map(|(.., version)| version.clone()).unwrap_or_default(),
         since: record.map(|record| {
             let changed =
                 if record.up == up { record.since.max(record.lifecycle_since) } else { record.since };

@@ -6,9 +6,7 @@ use futures::stream::{self, BoxStream, StreamExt};
 use poem::http::header;
 use poem::{Body, IntoResponse, Response};
 use poem_openapi::ApiResponse;
-use poem_openapi::registry::{
-    MetaMediaType, MetaResponse, MetaResponses, MetaSchema, MetaSchemaRef, Registry,
-};
+use poem_openapi::registry::{MetaResponses, MetaSchema, Registry};
 
 use super::files::file_name;
 use crate::context::Context;
@@ -54,19 +52,7 @@ impl ApiResponse for Archive {
             description: Some("The archive, which only the cluster key opens."),
             ..MetaSchema::new_with_format("string", "binary")
         };
-        let content = vec![MetaMediaType {
-            content_type: "application/octet-stream",
-            schema: MetaSchemaRef::Inline(Box::new(schema)),
-        }];
-        MetaResponses {
-            responses: vec![MetaResponse {
-                description: "The file",
-                status: Some(200),
-                status_range: None,
-                content,
-                headers: Vec::new(),
-            }],
-        }
+        crate::streamed("application/octet-stream", schema, "The file")
     }
 
     fn register(_registry: &mut Registry) {}

@@ -10,9 +10,7 @@ use std::time::Duration;
 
 use cluster_model::{BackupResponse, BackupState};
 use directory::Operation;
-use edge::{
-    Accepted, ApiError, Json, NoContent, OptionalLimit, Page, Paging, Problem, SignedIn, problem_types,
-};
+use edge::{Accepted, ApiError, Json, NoContent, OptionalLimit, Page, Paging, Problem, SignedIn};
 use futures::future::join_all;
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query as Param};
@@ -74,7 +72,7 @@ impl BackupsApi {
         let id = files::new_id(&context.local.name(), Timestamp::wall_clock());
         if !context.backups.begin(&id) {
             let detail = "This node is already creating a backup: wait until it is complete.";
-            return Err(Problem::new(&problem_types::CONFLICT).detail(detail).into());
+            return Err(ApiError::conflict(detail));
         }
         tracing::warn!(by = by.subject, id, "audit: backup started");
         context.record(&caller, &id, Operation::BackupCreated);
@@ -108,16 +106,15 @@ impl BackupsApi {
         backup_id: Path<String>,
     ) -> Result<NoContent, ApiError> {
         let (context, by) = self.0.authorize(&caller, MANAGE.sensitive())?;
-        let found = context.backup(&backup_id.0).await?;
-        if found.state == BackupState::Creating {
-            let detail = "The backup is being created: delete it when it is complete.";
-            return Err(Problem::new(&problem_types::CONFLICT).detail(detail).into());
+        let backup = context.backup(&backup_id.0).await?;
+        if backup.state == BackupState::Creating {
+            return Err(ApiError::conflict("The backup is being created: delete it when it is complete."));
         }
-        tracing::warn!(by = by.subject, id = found.id, "audit: backup deleted");
-        let deleted = if found.node == context.local.name() {
-            context.backups.delete(&found.id).map_err(|_| ApiError::unavailable(5))?
+        tracing::warn!(by = by.subject, id = backup.id, "audit: backup deleted");
+        let deleted = if backup.node == context.local.name() {
+            context.backups.delete(&backup.id).map_err(|_| ApiError::unavailable(5))?
         } else {
-            context.peer(&found.node, PeerRequest::DeleteBackup { id: found.id }).await?
+            context.peer(&backup.node, PeerRequest::DeleteBackup { id: backup.id }).await?
         };
         if !deleted {
             return Err(no_such_backup());
@@ -146,15 +143,15 @@ impl BackupsApi {
         if let Some(first) = attempt.first_reply() {
             return Ok(first);
         }
-        let found = context.complete_backup(&backup_id.0).await?;
-        if found.node != context.local.name() {
-            let request = PeerRequest::VerifyBackup { id: found.id.clone() };
-            if !context.peer::<bool>(&found.node, request).await? {
+        let backup = context.complete_backup(&backup_id.0).await?;
+        if backup.node != context.local.name() {
+            let request = PeerRequest::VerifyBackup { id: backup.id.clone() };
+            if !context.peer::<bool>(&backup.node, request).await? {
                 return Err(no_such_backup());
             }
-            return Ok(attempt.keep(accepted(context.backup(&found.id).await?)));
+            return Ok(attempt.keep(accepted(context.backup(&backup.id).await?)));
         }
-        Ok(attempt.keep(accepted(context.backups.verify(&found.id).ok_or_else(no_such_backup)?)))
+        Ok(attempt.keep(accepted(context.backups.verify(&backup.id).ok_or_else(no_such_backup)?)))
     }
 
     /// Download a backup
@@ -168,11 +165,11 @@ impl BackupsApi {
         backup_id: Path<String>,
     ) -> Result<Archive, ApiError> {
         let (context, by) = self.0.authorize(&caller, MANAGE.sensitive())?;
-        let found = context.complete_backup(&backup_id.0).await?;
-        context.record_export(&by, Export::Downloaded, Some(&found.id)).await?;
-        tracing::warn!(by = by.subject, id = found.id, "audit: backup downloaded");
-        context.record(&caller, &found.id, Operation::BackupDownloaded);
-        Ok(Archive::new(context.clone(), found.id, found.bytes))
+        let backup = context.complete_backup(&backup_id.0).await?;
+        context.record_export(&by, Export::Downloaded, Some(&backup.id)).await?;
+        tracing::warn!(by = by.subject, id = backup.id, "audit: backup downloaded");
+        context.record(&caller, &backup.id, Operation::BackupDownloaded);
+        Ok(Archive::new(context.clone(), backup.id, backup.bytes))
     }
 }
 
@@ -212,8 +209,7 @@ impl Context {
     async fn peer<T: DeserializeOwned>(&self, node: &str, request: PeerRequest) -> Result<T, ApiError> {
         let response = self.node.request(node, codec::encode(&request), REQUEST_MAX).await;
         let response = response.map_err(|error| {
-            let detail = format!("{node} has this backup but is unavailable: {error}.");
-            Problem::new(&problem_types::UNAVAILABLE).detail(detail).retry_after(5)
+            problems::unavailable(format!("{node} has this backup but is unavailable: {error}."), 5)
         })?;
         codec::decode(&response).map_err(|_| ApiError::unavailable(5))
     }
@@ -232,12 +228,11 @@ impl Context {
     }
 
     async fn complete_backup(&self, id: &str) -> Result<BackupResponse, ApiError> {
-        let found = self.backup(id).await?;
-        if matches!(found.state, BackupState::Creating | BackupState::Failed) {
-            let detail = "The backup is not complete.";
-            return Err(Problem::new(&problem_types::CONFLICT).detail(detail).into());
+        let backup = self.backup(id).await?;
+        if matches!(backup.state, BackupState::Creating | BackupState::Failed) {
+            return Err(ApiError::conflict("The backup is not complete."));
         }
-        Ok(found)
+        Ok(backup)
     }
 
     /// A part of an archive from its node.

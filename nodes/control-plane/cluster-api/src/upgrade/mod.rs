@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use cluster_model::{BeginUpgrade, ServiceRules, UpgradePlan, UpgradeResponse, UpgradeState};
 use directory::Operation;
-use edge::{ApiError, Json, Problem, SignedIn, problem_types};
+use edge::{ApiError, Json, Problem, SignedIn};
 use futures::future::join_all;
 use group::engine::{RELEASE, Upgrade, Version};
 use poem_openapi::OpenApi;
@@ -116,8 +116,7 @@ fn require_none(obstacles: &[String]) -> Result<(), ApiError> {
 }
 
 fn unfinished(why: &str) -> ApiError {
-    let detail = format!("Not finished: {why}. It is safe to repeat the request.");
-    Problem::new(&problem_types::UNAVAILABLE).detail(detail).retry_after(1).into()
+    problems::unavailable(format!("Not finished: {why}. It is safe to repeat the request."), 1)
 }
 
 impl Context {
