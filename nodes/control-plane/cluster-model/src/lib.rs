@@ -27,33 +27,20 @@ mod vacuum;
 
 pub use directory::{MovePhase, NodeState};
 
-pub use audit::AuditResponse;
-pub use backups::{BackupResponse, BackupState, BackupStatusResponse};
-pub use check::{CheckResult, LastCheckResponse};
-pub use clock::{ConfirmedClock, ResetGroup};
-pub use cluster::{ClusterResponse, ClusterState, LeaderResponse};
-pub use groups::{
-    GroupResponse, GroupState, ParkedResponse, Recovery, Release, ReleaseAction, ReplicaResponse, ReplicaRole,
-};
-pub use history::{HistoryResponse, NodeHistoryResponse, SampleResponse};
-pub use moves::{MoveCreate, MoveResponse};
-pub use nodes::{
-    EmptyNode, GroupAtRiskResponse, NodeResponse, NodeWork, RemainingReplicaResponse, StepResponse,
-};
-pub use operator::{OperatorSignIn, OperatorToken};
-pub use outage::{LostGroupResponse, OutageResponse};
-pub use outbox::{OutboxRowKind, OutboxRowResponse, OutboxRowState};
-pub use problems::{Problem, ProblemKind};
-pub use rebalance::{
-    BalancingResponse, BalancingState, BalancingUpdate, NodeLoadResponse, PlannedLoadResponse,
-    RebalanceResponse,
-};
-pub use settings::{
-    ChangeResponse, Configure, ConfigureService, Configured, PlacementViolationResponse, ServiceResponse,
-    SettingsResponse,
-};
-pub use upgrade::{
-    ActiveRulesResponse, BeginUpgrade, LastUpgradeResponse, NodeProgramResponse, ServiceRules, UpgradePlan,
-    UpgradeResponse, UpgradeState,
-};
-pub use vacuum::VacuumProgress;
+pub use audit::*;
+pub use backups::*;
+pub use check::*;
+pub use clock::*;
+pub use cluster::*;
+pub use groups::*;
+pub use history::*;
+pub use moves::*;
+pub use nodes::*;
+pub use operator::*;
+pub use outage::*;
+pub use outbox::*;
+pub use problems::*;
+pub use rebalance::*;
+pub use settings::*;
+pub use upgrade::*;
+pub use vacuum::*;

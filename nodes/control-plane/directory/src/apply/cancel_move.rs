@@ -16,15 +16,8 @@ pub(crate) fn cancel_move(
     if matches!(record.abort, Some(Abort::Cancelled { .. })) {
         return Ok(Box::new(record));
     }
-    match record.phase {
-        MovePhase::Adding | MovePhase::CatchingUp => {}
-        MovePhase::Switching
-        | MovePhase::Removing
-        | MovePhase::Done
-        | MovePhase::Failed
-        | MovePhase::Cancelled => {
-            return Err(Refusal::TooLate { id, phase: record.phase });
-        }
+    if !matches!(record.phase, MovePhase::Adding | MovePhase::CatchingUp) {
+        return Err(Refusal::TooLate { id, phase: record.phase });
     }
 
     let record = cancel(turn, record);

@@ -7,12 +7,12 @@ use group::engine::Version;
 use protocol::codec;
 
 use super::configure::{check, check_groups};
-use super::node_up::{check_profile, is_name};
+use super::node_up::{check_profile, is_name, joined};
 use crate::contract::{GROUP, InitCluster, Refusal, SERVICE};
 use crate::plan;
 use crate::records::{
-    AuditAction, Cluster, ClusterInit, GroupRecord, InvalidField, Lifecycle, Load, NodeRecord, Pins,
-    ReplicaLocation, ReplicaRecord, ServiceSettings, State,
+    AuditAction, Cluster, ClusterInit, GroupRecord, InvalidField, Load, Pins, ReplicaLocation, ReplicaRecord,
+    ServiceSettings, State,
 };
 use crate::service::Directory;
 use crate::state::{CLUSTER, INIT_DIGEST, Rows, audit, put_group, put_node};
@@ -65,17 +65,7 @@ fn initial_state(turn: &Turn<'_, Directory>, init: ClusterInit) -> Result<State,
     let mut members = BTreeMap::new();
     for profile in nodes {
         check_profile(&profile)?;
-        let name = profile.name.clone();
-        let record = NodeRecord {
-            profile,
-            up: true,
-            since: now,
-            lifecycle: Lifecycle::Active,
-            lifecycle_since: now,
-            joined_at: now,
-            forced: false,
-        };
-        if members.insert(name, record).is_some() {
+        if members.insert(profile.name.clone(), joined(profile, now)).is_some() {
             return invalid(InvalidField::NodesOfOneName);
         }
     }

@@ -1,6 +1,7 @@
 //! Records that a node is up, or that its profile changed.
 
 use group::Turn;
+use protocol::Timestamp;
 
 use crate::contract::{RecordNodeUp, Refusal};
 use crate::records::{AuditAction, Counted, InvalidField, Lifecycle, NodeProfile, NodeRecord};
@@ -21,26 +22,17 @@ pub(crate) fn node_up(
         return Err(Refusal::Decommissioned { node: name });
     }
     let now = turn.now();
-    let fresh = |profile: NodeProfile| NodeRecord {
-        profile,
-        up: true,
-        since: now,
-        lifecycle: Lifecycle::Active,
-        lifecycle_since: now,
-        joined_at: now,
-        forced: false,
-    };
     let (node, action) = match turn.node(&name) {
         None if turn.nodes().len() >= NODES_MAX => {
             return Err(Refusal::TooMany { what: Counted::Nodes, max: NODES_MAX as u32 });
         }
-        None => (fresh(profile), Some(AuditAction::NodeJoined { address })),
+        None => (joined(profile, now), Some(AuditAction::NodeJoined { address })),
         Some(known) if known.lifecycle == Lifecycle::Decommissioned => {
             if known.profile.node_id == profile.node_id {
                 return Err(Refusal::Decommissioned { node: name });
             }
             // The name of a decommissioned node can be reused.
-            (fresh(profile), Some(AuditAction::NodeJoined { address }))
+            (joined(profile, now), Some(AuditAction::NodeJoined { address }))
         }
         Some(known) if known.profile.node_id != profile.node_id => {
             return Err(Refusal::WrongIdentity { node: name });
@@ -60,6 +52,19 @@ pub(crate) fn node_up(
         audit(turn, &name, action);
     }
     Ok(Box::new(node))
+}
+
+/// The record of a node that joins now.
+pub(crate) fn joined(profile: NodeProfile, now: Timestamp) -> NodeRecord {
+    NodeRecord {
+        profile,
+        up: true,
+        since: now,
+        lifecycle: Lifecycle::Active,
+        lifecycle_since: now,
+        joined_at: now,
+        forced: false,
+    }
 }
 
 /// Validates a profile.

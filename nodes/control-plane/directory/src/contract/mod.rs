@@ -9,18 +9,9 @@ mod query;
 mod reconciler;
 
 pub use crate::records::Refusal;
-pub use operator::{
-    CancelMove, ConfigureCluster, CreateMove, DecommissionNode, DrainNode, InitCluster, RebalanceCluster,
-    RecordClockReset, RecordOperation, RecordRecovery, SetBalancing, StartedMoves, UncordonNode, UnpinGroup,
-};
-pub use query::{
-    AuditPage, CheckSafeToStop, GetCluster, GetGroup, GetMove, GetNode, GetPlan, GetRevision, GetState,
-    Intent, ListAudit, ListMoves, ListNodes, MovePage,
-};
-pub use reconciler::{
-    AdvanceMove, Balance, MeasuredGroup, RecordGroupBootstrapped, RecordMeasurements, RecordNodeDown,
-    RecordNodeDrained, RecordNodeUp, RecordProgress, RecordReplicaLost, RecordReplicaReturned, Repair, Step,
-};
+pub use operator::*;
+pub use query::*;
+pub use reconciler::*;
 
 use serde::{Deserialize, Serialize};
 
