@@ -25,7 +25,7 @@ pub enum Unhealthy {
 
 /// Prints the error as one line on stderr. The exit code is 1, unless it is [`Incomplete`] or [`Unhealthy`].
 pub fn fail(error: &anyhow::Error) -> ExitCode {
-    let cause = error.chain().map(ToString::to_string).collect::<Vec<_>>().join(": ");
+    let cause = format!("{error:#}");
     let remedy = error.chain().find_map(|cause| server::data_dir::key_remedy(cause.downcast_ref()?));
     let message = [cause].into_iter().chain(remedy).collect::<Vec<_>>().join(". ");
     let _ = writeln!(std::io::stderr(), "auberge: {}", message.replace('\n', " "));

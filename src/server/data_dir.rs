@@ -59,7 +59,7 @@ pub struct DataDir {
 }
 
 /// The content of `node.json`.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NodeMetadata {
     /// The version of the directory's format; absent in those of builds whose records could not grow.
     #[serde(default)]
@@ -276,26 +276,10 @@ impl NodeMetadata {
             format_version: FORMAT,
             release: RELEASE.to_owned(),
             rules: services::versions(),
-            upgrade: None,
             epoch: 1,
             shards: settings.shards(),
-            bank: None,
-            set_up: false,
-            demo_settled: false,
-            effects_held: false,
-            location: None,
-            instance: InstanceMetadata::default(),
-            sessions_to_end: false,
             made_at: Timestamp::wall_clock(),
-            restored: false,
-            lost: None,
-            key_fingerprint: None,
-            key_fingerprints: Vec::new(),
-            node: None,
-            rollbacks: BTreeMap::new(),
-            address: None,
-            backup_marker: None,
-            converted_to: None,
+            ..Self::default()
         }
     }
 

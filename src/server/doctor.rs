@@ -81,13 +81,11 @@ pub struct Patient {
 }
 
 pub(crate) fn mount(http: edge::Server, server: &Server) -> edge::Server {
-    let key = Some(server.data.key.clone());
-    let failing = FailingChecks::new();
     let patient = Patient {
         settings: server.settings.clone(),
         data: server.data.path.clone(),
-        key,
-        failing,
+        key: Some(server.data.key.clone()),
+        failing: FailingChecks::new(),
         is_paused: false,
         bad_groups: BTreeMap::new(),
     };

@@ -15,7 +15,6 @@ use use_cases::congestion::Channel;
 use super::Server;
 use super::data_dir::DataDir;
 use crate::acme;
-use crate::security_log::SecurityLog;
 use crate::settings::{Limits, Settings};
 
 /// Maximum time that a shutdown waits for accepted requests.
@@ -66,10 +65,7 @@ pub fn http_server(server: &Server) -> anyhow::Result<edge::Server> {
         http_address: server.settings.http.address.to_string(),
         data_dir: server.data.path.clone(),
         local: Arc::<DataDir>::clone(&server.data),
-        security_log: Arc::new(SecurityLog {
-            client: server.client.clone(),
-            credentials: Arc::clone(&server.credentials),
-        }),
+        security_log: Arc::new(server.security_log()),
         take_over: Arc::new(move |by: Arc<protocol::Principal>| {
             let instance = Arc::clone(&instance);
             Box::pin(

@@ -59,10 +59,7 @@ impl Installation {
             inbox: settings.mail.is_in_files().then(|| mail::folder(settings, &server.data.path)),
             verifier: Arc::clone(&server.verifier),
             observer: Arc::clone(&server.observer),
-            security_log: SecurityLog {
-                client: server.client.clone(),
-                credentials: Arc::clone(&server.credentials),
-            },
+            security_log: server.security_log(),
         }
     }
 

@@ -163,19 +163,7 @@ impl Server {
         let log = log::open_single(&data.path, drop_unsynced)?;
         rollback::apply(&data, &log).await?;
         consensus::blocking::in_place(|| upgrade::run(&data, &log, leftovers))?;
-        let verifier = Arc::new(Verifier::new(public_url.clone(), &data.key));
-        operators::load(&data.path, &data.key, &verifier);
-        let node = Node::new(NodeOptions {
-            data: data.path.clone(),
-            volume: Arc::new(store::LocalVolume),
-            log: Arc::clone(&log),
-            verifier: Arc::clone(&verifier),
-            network: Arc::new(consensus::NoNetwork),
-            limits: limits(&settings),
-            epoch: data.metadata().epoch,
-            cache_bytes: settings.limits.cache_mib << 20,
-            counts_crashes: true,
-        });
+        let (node, verifier) = new_node(&data, &log, &settings, &public_url);
         let (sandbox, payment_settings) = match kind {
             Bank::Sandbox if !file_settings.payments.names_sandbox() => {
                 let sandbox = bank::open_sandbox(&data.path, &settings, &public_url).await?;
@@ -288,19 +276,14 @@ impl Server {
         let waits = witness::must_wait(&data, &settings.backups, bank.mode());
         let instance = Instance::new(Arc::clone(&node), Arc::clone(&credentials), Arc::clone(&data), bank);
         instance.set_waiting(waits);
-        let mailer = mail::mailer(&settings, &data.path)?;
-        let from = mail::address(&settings.mail.from)?;
-        let brand_name = settings.brand.name.clone();
-        let reconcile_every = settings.payments.reconcile_every.0;
-        let dependencies = ServiceDependencies {
+        let dependencies = Arc::new(ServiceDependencies {
             apis,
-            mailer,
-            from,
-            brand_name,
-            reconcile_every,
+            mailer: mail::mailer(&settings, &data.path)?,
+            from: mail::address(&settings.mail.from)?,
+            brand_name: settings.brand.name.clone(),
+            reconcile_every: settings.payments.reconcile_every.0,
             beds24_url: settings.channels.beds24_url.clone(),
-        };
-        let dependencies = Arc::new(dependencies);
+        });
         Ok(Self {
             _clock: clock::Watch::start(&data.path, &settings, &node, &credentials),
             reload: reload::Reload {
@@ -386,6 +369,10 @@ impl Server {
         stopped.map(|group| group.group).collect()
     }
 
+    fn security_log(&self) -> security_log::SecurityLog {
+        security_log::SecurityLog { client: self.client.clone(), credentials: Arc::clone(&self.credentials) }
+    }
+
     /// Ignores the failure of a startup step if its service or `auth` has a stopped group: the other services start without it.
     fn unless_stopped(&self, service: &str, step: anyhow::Result<()>) -> anyhow::Result<()> {
         let is_needed =
@@ -419,4 +406,27 @@ pub fn limits(settings: &Settings) -> Limits {
         log_kept_for: settings.backups.log_kept_for(),
         ..Limits::default()
     }
+}
+
+/// A node without groups, and its verifier, which knows the stored operators.
+fn new_node(
+    data: &DataDir,
+    log: &Arc<NodeLog>,
+    settings: &Settings,
+    url: &str,
+) -> (Arc<Node>, Arc<Verifier>) {
+    let verifier = Arc::new(Verifier::new(url, &data.key));
+    operators::load(&data.path, &data.key, &verifier);
+    let node = Node::new(NodeOptions {
+        data: data.path.clone(),
+        volume: Arc::new(store::LocalVolume),
+        log: Arc::clone(log),
+        verifier: Arc::clone(&verifier),
+        network: Arc::new(consensus::NoNetwork),
+        limits: limits(settings),
+        epoch: data.metadata().epoch,
+        cache_bytes: settings.limits.cache_mib << 20,
+        counts_crashes: true,
+    });
+    (node, verifier)
 }

@@ -73,22 +73,19 @@ pub(super) struct Shipper {
 
 impl Shipper {
     pub fn new(node: Arc<Node>, data: Arc<DataDir>, settings: Backups) -> anyhow::Result<Self> {
-        let target = Target::open(&settings, &data.key)?;
-        let full = JoinSet::new();
-        let distrusted_before = Timestamp::default();
         Ok(Self {
+            target: Target::open(&settings, &data.key)?,
             node,
             data,
             settings,
-            target,
             tip: None,
             tip_object: None,
             coverage: None,
             audited_at: None,
-            full,
+            full: JoinSet::new(),
             full_failure: None,
             damage: None,
-            distrusted_before,
+            distrusted_before: Timestamp::default(),
             prune_failure: None,
             checks: Checks::default(),
             fallback: None,

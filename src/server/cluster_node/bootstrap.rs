@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context, bail};
 use directory::{ClusterInit, InitCluster, Refusal, ReplicaLocation, ServiceSettings};
-use edge::{ApiError, Problem, problem_types};
+use edge::ApiError;
 use group::Failure;
 use poem::{IntoResponse, Request, Response, handler};
 use protocol::Timestamp;
@@ -33,30 +33,19 @@ const POLL_INTERVAL: Duration = Duration::from_millis(20);
 const TIMEOUT: Duration = Duration::from_secs(30);
 const BODY_BYTES_MAX: usize = 64 << 10;
 
-/// The endpoint `POST /v1/cluster/init`.
-#[derive(Clone)]
-pub struct BootstrapEndpoint {
-    node: Arc<ClusterNode>,
-}
-
-impl BootstrapEndpoint {
-    pub fn new(node: Arc<ClusterNode>) -> Self {
-        Self { node }
-    }
-
-    pub fn mount(self, server: edge::Server) -> edge::Server {
-        server.body_limit(PATH, BODY_BYTES_MAX).route(PATH, edge::post(poem::EndpointExt::data(init, self)))
-    }
+/// Adds the endpoint `POST /v1/cluster/init`.
+pub fn mount(server: edge::Server, node: Arc<ClusterNode>) -> edge::Server {
+    server.body_limit(PATH, BODY_BYTES_MAX).route(PATH, edge::post(poem::EndpointExt::data(init, node)))
 }
 
 #[handler]
 async fn init(
     request: &Request,
     body: poem::Body,
-    endpoint: poem::web::Data<&BootstrapEndpoint>,
+    node: poem::web::Data<&Arc<ClusterNode>>,
 ) -> poem::Result<Response> {
     let caller = edge::Caller::of(request)?;
-    let node = Arc::clone(&endpoint.node);
+    let node = Arc::clone(node.0);
     let key = &node.server.data.key;
     let credential = caller.token().map(|token| key.check_node_credential(token, Timestamp::wall_clock()));
     if !matches!(credential, Some(Ok(_))) {
@@ -66,7 +55,7 @@ async fn init(
         body.into_bytes().await.ok().and_then(|bytes| serde_json::from_slice::<InitRequest>(&bytes).ok());
     let request = request.ok_or_else(|| ApiError::bad_request("The body is not a valid request."))?;
     let Ok(busy) = Arc::clone(&node.initialising).try_lock_owned() else {
-        return Err(conflict("The cluster is being initialised by another request.".to_owned()).into());
+        return Err(ApiError::conflict("The cluster is being initialised by another request.").into());
     };
     // Continues if the client disconnects.
     let initialising = tokio::spawn(async move {
@@ -80,16 +69,9 @@ async fn init(
             // The response contains the set-up link.
             Ok(response.header("Cache-Control", "no-store").body(body))
         }
-        Ok(Err(error)) => {
-            let causes: Vec<_> = error.chain().map(ToString::to_string).collect();
-            Err(conflict(causes.join(": ")).into())
-        }
+        Ok(Err(error)) => Err(ApiError::conflict(format!("{error:#}")).into()),
         Err(_) => Ok(ApiError::unavailable(1).into_response()),
     }
-}
-
-fn conflict(detail: String) -> ApiError {
-    Problem::new(&problem_types::CONFLICT).detail(detail).into()
 }
 
 /// Initialises the cluster from this node's restored store, if an operator has ordered its take-over.

@@ -10,7 +10,7 @@ use directory::{
     Cluster, ConfigureCluster, Difference, GetCluster, GetRevision, Lifecycle, ListNodes, NodeRecord,
     ReconcilerOptions,
 };
-use group::{Client, Failure};
+use group::Failure;
 use mesh::{Fingerprint, Seed};
 use tokio_util::sync::CancellationToken;
 
@@ -36,7 +36,7 @@ pub async fn follow(node: Arc<ClusterNode>, stop: CancellationToken) {
             }
             Ok(false) => RETRY_INTERVAL,
             Err(error) => {
-                let why = error.chain().map(ToString::to_string).collect::<Vec<_>>().join(": ");
+                let why = format!("{error:#}");
                 if reported.as_ref() != Some(&why) {
                     tracing::error!(why, "this node may not take part in the cluster");
                     node.set_membership(Membership::Rejected(why.clone()));
@@ -78,9 +78,9 @@ async fn update(
     if *known == Some(revision) {
         return Ok(true);
     }
-    let (Some(cluster), Some(nodes)) = (cluster(node, client).await, nodes(node, client).await) else {
-        return Ok(false);
-    };
+    let cluster = client.call(&node.call(TIMEOUT), GetCluster).await.ok();
+    let nodes = client.call(&node.call(TIMEOUT), ListNodes).await.ok();
+    let (Some(cluster), Some(nodes)) = (cluster, nodes) else { return Ok(false) };
     let own = &node.identity;
     if cluster.name != own.cluster {
         bail!(
@@ -180,14 +180,6 @@ impl SettingsDifferences {
             self.0 = differs;
         }
     }
-}
-
-async fn cluster(node: &ClusterNode, client: &Client) -> Option<Cluster> {
-    client.call(&node.call(TIMEOUT), GetCluster).await.ok().map(|cluster| *cluster)
-}
-
-async fn nodes(node: &ClusterNode, client: &Client) -> Option<Vec<NodeRecord>> {
-    client.call(&node.call(TIMEOUT), ListNodes).await.ok()
 }
 
 /// Shards of the services that this version has, without the directory.

@@ -17,20 +17,18 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, bail};
 use directory::ChangeNotifier;
 use mesh::{Mesh, Peer, PeerState, StartError};
-use replica::{Node, NodeInfo, NodeOptions};
-use token::Verifier;
+use replica::{Node, NodeInfo};
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
 use super::bank::PaymentSettings;
 use super::data_dir::DataDir;
 use super::health::HealthChecks;
-use super::{Server, ServerParts, edge, operators, trust};
+use super::{Server, ServerParts, edge, trust};
 use crate::settings::{Bank, Settings, stored};
 pub use bootstrap::cluster_settings;
 pub use membership::ClusterNode;
 
-use bootstrap::BootstrapEndpoint;
 use identity::Identity;
 use membership::Membership;
 
@@ -69,7 +67,7 @@ impl RunningNode {
     /// When the edge cannot listen.
     pub async fn start(node: Arc<ClusterNode>) -> anyhow::Result<Self> {
         let server = edge::http_server(&node.server)?;
-        let server = BootstrapEndpoint::new(Arc::clone(&node)).mount(server).ready(readiness(&node));
+        let server = bootstrap::mount(server, Arc::clone(&node)).ready(readiness(&node));
         let server = match node.identity.tls.clone() {
             Some(tls) => server.metrics(move || super::metrics::record_certificate(&tls.certificate)),
             None => server,
@@ -172,19 +170,7 @@ pub async fn start(options: Options) -> anyhow::Result<Arc<ClusterNode>> {
     let log = open_log(&data.path, settings.nodes.len() > 1, drop_unsynced)?;
     super::rollback::apply(&data, &log).await?;
     let public_url = settings.public_url();
-    let verifier = Arc::new(Verifier::new(public_url.clone(), &data.key));
-    operators::load(&data.path, &data.key, &verifier);
-    let node = Node::new(NodeOptions {
-        data: data.path.clone(),
-        volume: Arc::new(store::LocalVolume),
-        log: Arc::clone(&log),
-        verifier: Arc::clone(&verifier),
-        network: Arc::new(consensus::NoNetwork),
-        limits: super::limits(&settings),
-        epoch: data.metadata().epoch,
-        cache_bytes: settings.limits.cache_mib << 20,
-        counts_crashes: true,
-    });
+    let (node, verifier) = super::new_node(&data, &log, &settings, &public_url);
     let parts = ServerParts { data, log, verifier, node: Arc::clone(&node), file_settings, settings_version };
     let seeds = settings.seeds().into_iter().filter(|seed| seed.name != *name);
     let seeds = seeds.map(|seed| mesh::Seed::from((seed.name, seed.address))).collect();

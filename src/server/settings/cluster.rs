@@ -112,11 +112,3 @@ pub fn edges(default: SocketAddr, nodes: &BTreeMap<String, Node>) -> Vec<String>
     };
     nodes.values().map(edge).collect()
 }
-
-/// The nodes that a node connects to first.
-pub fn seeds(cluster: &Cluster, nodes: &BTreeMap<String, Node>) -> Vec<Seed> {
-    if !cluster.seeds.is_empty() {
-        return cluster.seeds.clone();
-    }
-    nodes.iter().map(|(name, node)| Seed { name: name.clone(), address: node.advertised() }).collect()
-}

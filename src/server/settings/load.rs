@@ -62,23 +62,13 @@ pub fn settings_of(text: &str, scope: Scope) -> (Settings, Vec<Finding>) {
     for variable in variables().iter().map(|(key, _)| key.to_string()) {
         let name = variable.clone();
         let layer = variables().filter(move |key| key == name.as_str());
-        let with = layers.clone().merge(layer);
-        match with.extract::<Settings>() {
-            Ok(_) => layers = with,
-            Err(error) => unreadable(&variable_name(&variable), reason(&error)),
-        }
+        merge(&mut layers, layer).unwrap_or_else(|why| unreadable(&variable_name(&variable), why));
     }
     for (name, key, path) in secrets_in_files() {
-        match edge::text_file::read(&path) {
-            Ok(value) => {
-                let with = layers.clone().merge((key, value.trim_end().to_owned()));
-                match with.extract::<Settings>() {
-                    Ok(_) => layers = with,
-                    Err(error) => unreadable(&name, reason(&error)),
-                }
-            }
-            Err(error) => unreadable(&name, format!("cannot read {}: {error}", path.display())),
-        }
+        let value =
+            edge::text_file::read(&path).map_err(|error| format!("cannot read {}: {error}", path.display()));
+        let merged = value.and_then(|value| merge(&mut layers, (key, value.trim_end().to_owned())));
+        merged.unwrap_or_else(|why| unreadable(&name, why));
     }
     let mut settings: Settings = layers.extract().unwrap_or_default();
     settings.http.listen_for_domain();
@@ -101,8 +91,12 @@ fn variable_name(key: &str) -> String {
     format!("{PREFIX}{}", key.replace('.', "__").to_ascii_uppercase())
 }
 
-fn reason(error: &figment::Error) -> String {
-    error.kind.to_string()
+/// Adds a layer, unless the settings cannot be read with it. The error does not name the layer.
+fn merge(layers: &mut Figment, layer: impl figment::Provider) -> Result<(), String> {
+    let merged = layers.clone().merge(layer);
+    merged.extract::<Settings>().map_err(|error| error.kind.to_string())?;
+    *layers = merged;
+    Ok(())
 }
 
 /// The variables that name files: their names, the settings and the files.

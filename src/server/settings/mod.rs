@@ -406,6 +406,12 @@ impl Settings {
 
     /// Where a node looks for other nodes before it has the directory's records.
     pub fn seeds(&self) -> Vec<Seed> {
-        cluster::seeds(&self.cluster, &self.nodes)
+        if !self.cluster.seeds.is_empty() {
+            return self.cluster.seeds.clone();
+        }
+        self.nodes
+            .iter()
+            .map(|(name, node)| Seed { name: name.clone(), address: node.advertised() })
+            .collect()
     }
 }

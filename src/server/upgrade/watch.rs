@@ -9,7 +9,6 @@ use replica::Node;
 use super::{BEFORE, FOLDER, Stage};
 use crate::Server;
 use crate::data_dir::DataDir;
-use crate::security_log::SecurityLog;
 
 const RETRY: Duration = Duration::from_secs(1);
 const EXPIRE_EVERY: Duration = Duration::from_secs(3600);
@@ -18,7 +17,7 @@ const EXPIRE_EVERY: Duration = Duration::from_secs(3600);
 /// have personal data. Never returns.
 pub(crate) fn follow_up(server: &Server) -> impl Future<Output = ()> + use<> {
     let data = Arc::clone(&server.data);
-    let log = SecurityLog { client: server.client.clone(), credentials: Arc::clone(&server.credentials) };
+    let log = server.security_log();
     let kept_for = Duration::from_secs(u64::from(server.settings.backups.keep_days) * 86_400);
     async move {
         while let Some(record) = data.metadata().upgrade.filter(|record| record.stage == Stage::Migrated) {

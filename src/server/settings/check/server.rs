@@ -50,18 +50,12 @@ pub(super) fn check_services(settings: &Settings, findings: &mut Findings<'_>) {
 
 /// Checks that nodes have a bank that all of them reach.
 pub(super) fn check_shared_bank(settings: &Settings, findings: &mut Findings<'_>) {
-    if settings.nodes.is_empty() {
-        return;
-    }
-    match settings.payments.bank {
-        Some(Bank::Sandbox)
-            if settings.payments.base_url.is_none() && settings.payments.shared_sandbox.is_none() =>
-        {
-            let message = "is sandbox, which the nodes share: start it with `auberge bank`, and copy the settings that it \
+    let payments = &settings.payments;
+    let lacks_address = payments.base_url.is_none() && payments.shared_sandbox.is_none();
+    if !settings.nodes.is_empty() && payments.bank == Some(Bank::Sandbox) && lacks_address {
+        let message = "is sandbox, which the nodes share: start it with `auberge bank`, and copy the settings that it \
                          prints (`base_url` and its secrets)";
-            findings.add("payments", "bank", message);
-        }
-        Some(Bank::Sandbox | Bank::Stripe | Bank::None) | None => {}
+        findings.add("payments", "bank", message);
     }
 }
 
@@ -76,11 +70,7 @@ fn check_http(settings: &Settings, findings: &mut Findings<'_>) {
         let message = format!("must have 1 to {BRAND_CHARS_MAX} characters");
         findings.add("brand", "name", &message);
     }
-    if let Some(url) = &http.public_url
-        && let Err(why) = check_url(url)
-    {
-        findings.add("http", "public_url", why);
-    }
+    findings.check_url("http", "public_url", http.public_url.as_deref());
     for origin in &http.cors_origins {
         let host = origin.split_once("://").map(|(_, host)| host);
         if host.is_none_or(|host| host.contains('/')) || check_url(origin).is_err() {
@@ -134,6 +124,14 @@ fn check_url(url: &str) -> Result<(), &'static str> {
         return Err("must have no query, fragment, user name or space: it is the prefix of links");
     }
     Ok(())
+}
+
+impl Findings<'_> {
+    fn check_url(&mut self, table: &str, key: &str, url: Option<&str>) {
+        if let Some(Err(why)) = url.map(check_url) {
+            self.add(table, key, why);
+        }
+    }
 }
 
 fn check_mail(settings: &Settings, findings: &mut Findings<'_>) {
@@ -235,11 +233,7 @@ fn check_payments(settings: &Settings, findings: &mut Findings<'_>) {
             );
         }
     }
-    if let Some(url) = &payments.script_url
-        && let Err(why) = check_url(url)
-    {
-        findings.add("payments", "script_url", why);
-    }
+    findings.check_url("payments", "script_url", payments.script_url.as_deref());
     if secret.as_deref().is_some_and(|key| !key.starts_with("sk_") && !key.starts_with("rk_")) {
         findings.add("payments", "secret_key", "must begin with sk_ or rk_: it is the account's secret key");
     }
@@ -285,9 +279,7 @@ fn check_backups(settings: &Settings, findings: &mut Findings<'_>) {
     if backups.target.as_deref().is_some_and(|target| !is_bucket(target) && !target.starts_with('/')) {
         findings.add("backups", "target", "must be s3://BUCKET/PREFIX, or the absolute path of a folder");
     }
-    if let Some(Err(why)) = backups.endpoint.as_deref().map(check_url) {
-        findings.add("backups", "endpoint", why);
-    }
+    findings.check_url("backups", "endpoint", backups.endpoint.as_deref());
     if backups.access_key_id.is_some() != backups.secret_access_key.is_some() {
         findings.add("backups", "access_key_id", "and the secret access key must both be set");
     }
@@ -319,14 +311,8 @@ fn check_reservations(settings: &Settings, findings: &mut Findings<'_>) {
     if !(1..=HORIZON_DAYS_MAX).contains(&reservations.horizon_days) {
         findings.add("reservations", "horizon_days", &format!("must be 1 to {HORIZON_DAYS_MAX}"));
     }
-    if reservations.unpaid_holds_max == 0 {
-        findings.add(
-            "reservations",
-            "unpaid_holds_max",
-            "must be at least 1: without a hold nothing is booked",
-        );
-    }
     for (key, max) in [
+        ("unpaid_holds_max", reservations.unpaid_holds_max),
         ("client_unpaid_holds_default", reservations.client_unpaid_holds_default),
         ("address_hotel_rooms_max", reservations.address_hotel_rooms_max),
         ("address_hotel_room_nights_max", reservations.address_hotel_room_nights_max),
@@ -368,9 +354,7 @@ fn check_alerts(settings: &Settings, findings: &mut Findings<'_>) {
 }
 
 fn check_traces(settings: &Settings, findings: &mut Findings<'_>) {
-    if let Some(Err(why)) = settings.traces.endpoint.as_deref().map(check_url) {
-        findings.add("traces", "endpoint", why);
-    }
+    findings.check_url("traces", "endpoint", settings.traces.endpoint.as_deref());
     if !(0.0..=1.0).contains(&settings.traces.share) {
         findings.add("traces", "share", "must be 0 to 1");
     }
@@ -396,23 +380,17 @@ fn check_limits(settings: &Settings, findings: &mut Findings<'_>) {
     bounded("address_card_attempts_max", limits.address_card_attempts_max.into(), 1, 1_000_000);
     bounded("address_rooms_per_hour", limits.address_rooms_per_hour.into(), 1, 1_000_000);
     bounded("cache_mib", limits.cache_mib, 1, 65_536);
-    if !is_within(limits.request_timeout, 1, REQUEST_TIMEOUT_SECS_MAX) {
-        findings.add("limits", "request_timeout", "must be 1s to 1h");
-    }
-    if !is_within(limits.clock_offset_max, 1, 60) {
-        findings.add("limits", "clock_offset_max", "must be 1s to 1m");
-    }
-    if !is_within(limits.header_timeout, 1, HEADER_TIMEOUT_SECS_MAX) {
-        findings.add("limits", "header_timeout", "must be 1s to 5m");
-    }
-    if !is_within(limits.idle_timeout, 1, REQUEST_TIMEOUT_SECS_MAX) {
-        findings.add("limits", "idle_timeout", "must be 1s to 1h");
-    }
-    if !is_within(limits.check_every, 60, 31 * DAY_SECS) {
-        findings.add("limits", "check_every", "must be 1m to 744h");
-    }
-    if !is_within(limits.log_failure_max, 1, DAY_SECS) {
-        findings.add("limits", "log_failure_max", "must be 1s to 24h");
+    for (key, duration, secs_min, secs_max, range) in [
+        ("request_timeout", limits.request_timeout, 1, REQUEST_TIMEOUT_SECS_MAX, "must be 1s to 1h"),
+        ("clock_offset_max", limits.clock_offset_max, 1, 60, "must be 1s to 1m"),
+        ("header_timeout", limits.header_timeout, 1, HEADER_TIMEOUT_SECS_MAX, "must be 1s to 5m"),
+        ("idle_timeout", limits.idle_timeout, 1, REQUEST_TIMEOUT_SECS_MAX, "must be 1s to 1h"),
+        ("check_every", limits.check_every, 60, 31 * DAY_SECS, "must be 1m to 744h"),
+        ("log_failure_max", limits.log_failure_max, 1, DAY_SECS, "must be 1s to 24h"),
+    ] {
+        if !is_within(duration, secs_min, secs_max) {
+            findings.add("limits", key, range);
+        }
     }
 }
 
