@@ -230,9 +230,8 @@ fn of_bank(refused: KeyRejection) -> Rejection {
     }
 }
 
-/// The error of a bucket begins with the code of S3.
 fn of_bucket(error: &anyhow::Error) -> Rejection {
-    let reason = match error.to_string().split(':').next() {
+    let reason = match error.downcast_ref::<target::S3Error>().map(|error| error.code.as_str()) {
         Some("NoSuchBucket") => Reason::BucketMissing,
         Some("AccessDenied" | "InvalidAccessKeyId" | "SignatureDoesNotMatch") => Reason::BucketKeys,
         Some("AuthorizationHeaderMalformed" | "PermanentRedirect") => Reason::BucketRegion,

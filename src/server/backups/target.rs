@@ -39,6 +39,14 @@ pub struct Target {
     pub is_off_site: bool,
 }
 
+/// An error response of a bucket.
+#[derive(Debug, thiserror::Error)]
+#[error("{code}: {message}")]
+pub(crate) struct S3Error {
+    pub code: String,
+    message: String,
+}
+
 /// Whether a target outlasts this machine: a bucket, or a folder on a network file system.
 pub fn is_off_site(address: &str) -> bool {
     address.starts_with("s3://")
@@ -266,7 +274,7 @@ fn words(error: object_store::Error) -> anyhow::Error {
     let text = anyhow::Error::from(error).root_cause().to_string();
     let within = |tag: &str| Some(text.split_once(&format!("<{tag}>"))?.1.split_once('<')?.0);
     match (within("Code"), within("Message")) {
-        (Some(code), Some(message)) => anyhow!("{code}: {message}"),
+        (Some(code), Some(message)) => S3Error { code: code.to_owned(), message: message.to_owned() }.into(),
         _ => anyhow!("{}", text.chars().take(300).collect::<String>().trim()),
     }
 }
