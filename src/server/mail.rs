@@ -3,9 +3,9 @@
 use std::path::Path;
 
 use anyhow::Context;
-use mail::{Address, Dkim, Mailer};
+use mail::{Address, Dkim, Mailer, Message};
 
-use crate::settings::{self, MailTransport, Settings};
+use crate::settings::{MailTransport, Settings};
 
 /// The mailer: an SMTP server, or a folder of files.
 ///
@@ -22,11 +22,7 @@ pub fn mailer(settings: &Settings, data: &Path) -> anyhow::Result<Mailer> {
             };
             mail::Settings::Smtp(mail::Smtp {
                 port: mail.port,
-                encryption: match mail.encryption {
-                    settings::Encryption::Starttls => mail::Encryption::Starttls,
-                    settings::Encryption::Tls => mail::Encryption::Tls,
-                    settings::Encryption::None => mail::Encryption::None,
-                },
+                encryption: mail.encryption,
                 user: mail.user.clone(),
                 password: mail.password.clone(),
                 root_ca: mail.root_ca.as_ref().map(read).transpose()?,
@@ -85,18 +81,29 @@ pub async fn send_test(
     text: &str,
 ) -> anyhow::Result<()> {
     let from = address(&settings.mail.from)?;
-    let message = mail::Message {
-        message_id: mail::message_id(&format!("test-{:x}", rand::random::<u64>()), &from),
+    let message = plain_message("test", from, to, subject.to_owned(), format!("{text}\n"));
+    mailer(settings, data)?.try_out(Some(&message)).await.map_err(anyhow::Error::new)
+}
+
+/// A mail of plain text, whose random id begins with `kind`.
+pub(crate) fn plain_message(
+    kind: &str,
+    from: Address,
+    to: Address,
+    subject: String,
+    text: String,
+) -> Message {
+    Message {
+        message_id: mail::message_id(&format!("{kind}-{:x}", rand::random::<u64>()), &from),
         to,
         cc: Vec::new(),
         from,
         reply_to: None,
-        subject: subject.to_owned(),
-        text: format!("{text}\n"),
+        subject,
+        text,
         html: String::new(),
         attachments: Vec::new(),
-    };
-    mailer(settings, data)?.try_out(Some(&message)).await.map_err(anyhow::Error::new)
+    }
 }
 
 /// The folder for mails that are written to files.

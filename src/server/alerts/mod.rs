@@ -264,18 +264,8 @@ impl Reporter {
         let locale = Locale::of_tag(&recipient.language).unwrap_or(Locale::DEFAULT);
         let url = &self.dependencies.apis.public_url;
         let (subject, text) = ui::problem_mail(locale, url, &names(open), &names(ended), &problems);
-        let from = self.dependencies.from.clone();
-        Some(Message {
-            message_id: ::mail::message_id(&format!("problems-{:x}", rand::random::<u64>()), &from),
-            to: Address::new("", &recipient.email).ok()?,
-            cc: Vec::new(),
-            from,
-            reply_to: None,
-            subject,
-            text,
-            html: String::new(),
-            attachments: Vec::new(),
-        })
+        let to = Address::new("", &recipient.email).ok()?;
+        Some(crate::mail::plain_message("problems", self.dependencies.from.clone(), to, subject, text))
     }
 
     /// On a full disk the process goes on with its memory, and writes later.

@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use mail::Encryption;
 use serde::{Deserialize, Serialize};
 
 /// `[mail]`: how mails are sent.
@@ -64,16 +65,4 @@ pub enum MailTransport {
     Files,
     /// An SMTP server.
     Smtp,
-}
-
-/// See [`Mail::encryption`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Encryption {
-    /// STARTTLS, required.
-    Starttls,
-    /// TLS from the first byte.
-    Tls,
-    /// No encryption.
-    None,
 }

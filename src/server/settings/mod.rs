@@ -18,7 +18,7 @@ pub use check::{Place, Scope, check_files, errors_in, warnings};
 pub use cluster::{Cluster, Node, Seed};
 pub use duration::Duration;
 pub use load::{load, load_cluster, settings_of};
-pub use mail::{Encryption, Mail, MailTransport};
+pub use mail::{Mail, MailTransport};
 pub use payments::{Bank, Payments, SharedSandbox};
 pub use retention::Retention;
 pub use tls::{Acme, check_domain};

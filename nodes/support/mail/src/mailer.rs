@@ -14,25 +14,20 @@ use crate::smtp;
 use futures::future::BoxFuture;
 
 /// Delivers mails as configured. Cheap to clone. Keeps a pool of connections.
-#[derive(Clone)]
+#[derive(Clone, derive_more::Debug)]
+#[debug("Mailer({backend:?})")]
 pub struct Mailer {
     backend: Arc<Backend>,
     health: Arc<Mutex<Health>>,
     dkim: Option<Arc<Dkim>>,
 }
 
+#[derive(derive_more::Debug)]
 enum Backend {
+    #[debug("smtp")]
     Smtp(Box<smtp::Transport>),
+    #[debug("directory")]
     Directory(Arc<Directory>),
-}
-
-impl std::fmt::Debug for Mailer {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(match *self.backend {
-            Backend::Smtp(_) => "Mailer(smtp)",
-            Backend::Directory(_) => "Mailer(directory)",
-        })
-    }
 }
 
 /// A failed attempt to send a mail.

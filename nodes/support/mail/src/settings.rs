@@ -2,11 +2,10 @@
 
 use std::path::PathBuf;
 
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 /// Destination of mails: a server or a directory.
-#[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
-#[serde(tag = "via", rename_all = "lowercase", deny_unknown_fields)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Settings {
     /// An SMTP server.
     Smtp(Smtp),
@@ -18,48 +17,39 @@ pub enum Settings {
 }
 
 /// Connection settings of an SMTP server.
-#[derive(Clone, PartialEq, Eq, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[derive(Clone, PartialEq, Eq)]
 pub struct Smtp {
     /// Host name, as in the server's certificate.
     pub host: String,
     /// Port. Defaults to that of the encryption: 465 for `tls`, 587 for `starttls`, 25 for `none`.
-    #[serde(default)]
     pub port: Option<u16>,
     /// Encryption of the connection.
-    #[serde(default)]
     pub encryption: Encryption,
     /// User name. Requires `password`.
-    #[serde(default)]
     pub user: Option<String>,
     /// Password of `user`.
-    #[serde(default)]
     pub password: Option<String>,
     /// PEM certificates that are trusted in addition to the system's.
-    #[serde(default)]
     pub root_ca: Option<String>,
     /// Timeout for connecting and for sending each mail, in seconds.
-    #[serde(default = "default_timeout_secs")]
     pub timeout_secs: u64,
     /// Maximum number of connections.
-    #[serde(default = "default_connections")]
     pub connections_max: u32,
     /// Host name sent in EHLO. Defaults to the machine's name. An address is sent instead of a name without a domain.
-    #[serde(default)]
     pub hello_name: Option<String>,
 }
 
 /// Encryption of a connection.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Encryption {
-    /// None. Only for a relay on this machine.
-    None,
     /// STARTTLS, required.
     #[default]
     Starttls,
     /// Implicit TLS.
     Tls,
+    /// None. Only for a relay on this machine.
+    None,
 }
 
 impl Smtp {
@@ -72,8 +62,8 @@ impl Smtp {
             user: None,
             password: None,
             root_ca: None,
-            timeout_secs: default_timeout_secs(),
-            connections_max: default_connections(),
+            timeout_secs: 20,
+            connections_max: 16,
             hello_name: None,
         }
     }
@@ -85,14 +75,6 @@ impl Smtp {
             Encryption::Tls => 465,
         })
     }
-}
-
-fn default_timeout_secs() -> u64 {
-    20
-}
-
-fn default_connections() -> u32 {
-    16
 }
 
 /// Does not print the password.

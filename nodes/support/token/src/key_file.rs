@@ -100,7 +100,7 @@ impl ClusterKey {
     fn parse(bytes: &[u8]) -> Option<Self> {
         let secret = |line: &str| {
             let (state, key) = line.split_once(' ')?;
-            let state = KeyState::ALL.into_iter().find(|known| known.into_str() == state)?;
+            let state = state.parse().ok()?;
             let key = Zeroizing::new(BASE64URL_NOPAD.decode(key.as_bytes()).ok()?);
             Some(Secret { bytes: Zeroizing::new(key.as_slice().try_into().ok()?), state })
         };

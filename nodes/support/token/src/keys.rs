@@ -97,14 +97,14 @@ impl PublicKey {
 /// Identifies the holder of an access token, its subject at its client, as the token says. Nothing is verified and expired tokens
 /// are read, too: for values that are useless without a valid token, such as cursors. `None` if it is no access token.
 pub fn unverified_holder(token: &str) -> Option<u128> {
-    let Holder { subject, client } = unverified(token)?;
-    Some(codec::hash128(&[subject.as_bytes(), client.as_bytes()]))
+    let holder: Holder = payload(token)?;
+    Some(codec::hash128(&[holder.obo.unwrap_or(holder.sub).as_bytes(), holder.client_id.as_bytes()]))
 }
 
 /// The subject that an access token claims to act for. As with [`unverified_holder`], nothing is verified: use it only to save
 /// work before a call that verifies the same token.
 pub fn unverified_subject(token: &str) -> Option<String> {
-    unverified(token).map(|holder| holder.subject)
+    payload::<Holder>(token).map(|holder| holder.obo.unwrap_or(holder.sub))
 }
 
 /// The principal that an access token claims. As with [`unverified_holder`], nothing is verified: use it only to refuse a request
@@ -113,21 +113,12 @@ pub fn unverified_principal(token: &str) -> Option<protocol::Principal> {
     payload::<crate::Claims>(token).map(|claims| claims.principal())
 }
 
+#[derive(serde::Deserialize)]
 struct Holder {
-    subject: String,
-    client: String,
-}
-
-fn unverified(token: &str) -> Option<Holder> {
-    #[derive(serde::Deserialize)]
-    struct Claims {
-        sub: String,
-        client_id: String,
-        #[serde(default)]
-        obo: Option<String>,
-    }
-    let Claims { sub, client_id, obo } = payload(token)?;
-    Some(Holder { subject: obo.unwrap_or(sub), client: client_id })
+    sub: String,
+    client_id: String,
+    /// The user for whom a service acts.
+    obo: Option<String>,
 }
 
 fn payload<T: serde::de::DeserializeOwned>(token: &str) -> Option<T> {

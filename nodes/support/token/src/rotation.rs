@@ -8,7 +8,7 @@ use crate::ClusterKey;
 pub(crate) const SECRETS_MAX: usize = 200;
 
 /// The uses of a secret. In every state, it opens values in stores and backups.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, strum::IntoStaticStr)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, strum::IntoStaticStr, strum::EnumString)]
 #[strum(serialize_all = "snake_case", const_into_str)]
 pub enum KeyState {
     /// Accepted, but not used yet: all nodes get a secret before any of them signs with it.
@@ -25,9 +25,6 @@ pub enum KeyState {
 }
 
 impl KeyState {
-    pub(crate) const ALL: [Self; 5] =
-        [Self::Next, Self::Current, Self::Previous, Self::BookingLinks, Self::Retired];
-
     /// Whether all values that clients and nodes present are accepted with it.
     pub(crate) fn is_trusted(self) -> bool {
         matches!(self, Self::Next | Self::Current | Self::Previous)

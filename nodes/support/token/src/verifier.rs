@@ -55,6 +55,7 @@ struct CachedToken {
     principal: Arc<Principal>,
 }
 
+#[derive(Default)]
 struct Trusted {
     keys: PublicKeys,
     revocations: Revocations,
@@ -79,10 +80,7 @@ impl Verifier {
         Self {
             issuer: issuer.into(),
             cluster: cluster.clone(),
-            trusted: RwLock::new(Arc::new(Trusted {
-                keys: PublicKeys::default(),
-                revocations: Revocations::default(),
-            })),
+            trusted: RwLock::default(),
             cache: Cache::new(CACHE_ENTRIES_MAX),
             operators: RwLock::default(),
         }

@@ -1,8 +1,10 @@
 //! Checks the settings of a server: HTTP, mail, the bank, holds, limits and services.
 
+use ::mail::Encryption;
+
 use super::Findings;
 use crate::mail;
-use crate::settings::{Bank, Duration, Encryption, SHARDS_MAX, Settings};
+use crate::settings::{Bank, Duration, SHARDS_MAX, Settings};
 
 const BRAND_CHARS_MAX: usize = 120;
 const DAY_SECS: u32 = 24 * 60 * 60;
