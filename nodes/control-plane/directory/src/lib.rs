@@ -37,3 +37,6 @@ pub use node_client::{NodeClient, NodeError, Observed, ObservedNode};
 pub use reconciler::{ClientRecords, Reconciler, ReconcilerOptions, Records};
 pub use records::*;
 pub use service::{ChangeNotifier, Directory};
+
+/// The service of each [`group::handler`] in this crate.
+type ThisService = Directory;

@@ -9,7 +9,7 @@ use tokio::sync::Notify;
 use crate::contract::{Answer, Command, Query, RecordOperation, Refusal, Reply};
 use crate::records::AuditAction;
 use crate::state::{audit, count, counter};
-use crate::{apply, invariants, query, state};
+use crate::{invariants, query, state};
 
 /// Notifies the reconciler on this node of changes, so that it need not wait for its next pass. Cheap to clone: give one
 /// to the [`Directory`] and a clone to the [`crate::Reconciler`].
@@ -51,50 +51,7 @@ impl Service for Directory {
     const TREES: &[&[group::Declaration]] = &[state::TREES];
 
     fn apply(&self, turn: &mut Turn<'_, Self>, command: Command) -> Result<Reply, Refusal> {
-        let reply = match command {
-            Command::InitCluster(request) => apply::init::init(turn, request).map(Reply::from),
-            Command::ConfigureCluster(request) => apply::configure::configure(turn, request).map(Reply::from),
-            Command::CreateMove(request) => apply::relocate::relocate(turn, &request).map(Reply::from),
-            Command::CancelMove(request) => apply::cancel_move::cancel_move(turn, request).map(Reply::from),
-            Command::DrainNode(request) => apply::drain::drain(turn, &request).map(Reply::from),
-            Command::UncordonNode(request) => apply::uncordon::uncordon(turn, &request).map(Reply::from),
-            Command::DecommissionNode(request) => {
-                apply::decommission::decommission(turn, &request).map(Reply::from)
-            }
-            Command::RebalanceCluster(request) => apply::rebalance::rebalance(turn, request).map(Reply::from),
-            Command::SetBalancing(request) => apply::balancing::set(turn, request).map(Reply::from),
-            Command::UnpinGroup(request) => apply::balancing::unpin(turn, &request).map(Reply::from),
-            Command::Balance(request) => apply::balancing::balance(turn, &request).map(Reply::from),
-            Command::RecordRecovery(request) => apply::recovered::recovered(turn, request).map(Reply::from),
-            Command::RecordNodeUp(request) => apply::node_up::node_up(turn, request).map(Reply::from),
-            Command::RecordNodeDown(request) => apply::node_down::node_down(turn, &request).map(Reply::from),
-            Command::RecordGroupBootstrapped(request) => {
-                apply::group_bootstrapped::group_bootstrapped(turn, request).map(Reply::from)
-            }
-            Command::RecordReplicaLost(request) => {
-                apply::replica_lost::replica_lost(turn, &request).map(Reply::from)
-            }
-            Command::RecordReplicaReturned(request) => {
-                apply::replica_returned::replica_returned(turn, &request).map(Reply::from)
-            }
-            Command::Repair(request) => apply::repair::repair(turn, request).map(Reply::from),
-            Command::AdvanceMove(request) => apply::advance::advance(turn, request).map(Reply::from),
-            Command::RecordProgress(request) => apply::report::report(turn, &request).map(Reply::from),
-            Command::RecordMeasurements(request) => {
-                apply::measured::measured(turn, &request).map(Reply::from)
-            }
-            Command::RecordNodeDrained(request) => {
-                apply::node_drained::node_drained(turn, &request).map(Reply::from)
-            }
-            Command::RecordClockReset(request) => {
-                apply::clock_reset::clock_reset(turn, &request).map(Reply::from)
-            }
-            Command::RecordOperation(request) => {
-                let RecordOperation { subject, operation } = request;
-                audit(turn, &subject, AuditAction::Operation(operation));
-                Ok(().into())
-            }
-        }?;
+        let reply = command.dispatch(self, &mut *turn)?;
         count(turn, counter::REVISION);
         turn.note(());
         Ok(reply)
@@ -117,4 +74,9 @@ impl Service for Directory {
     fn violations(&self, view: &View<'_>) -> Vec<String> {
         invariants::all(view)
     }
+}
+
+#[group::handler]
+fn record_operation(turn: &mut Turn<'_, Directory>, request: &RecordOperation) {
+    audit(turn, &request.subject, AuditAction::Operation(request.operation));
 }

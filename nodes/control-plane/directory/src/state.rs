@@ -1,6 +1,6 @@
 //! The trees of the directory's state. Their values are defined in [`crate::records`].
 
-use group::{Tree, Turn, View};
+use group::{Key, Tree, Turn, Value, View};
 use protocol::Timestamp;
 
 use crate::contract::Refusal;
@@ -56,14 +56,33 @@ pub(crate) const GROUPS_MAX: usize = 4_000;
 /// Read access to the state, in a turn or in a view.
 pub(crate) trait Rows {
     fn now(&self) -> Timestamp;
-    fn cluster(&self) -> Option<Cluster>;
-    fn cpu_load(&self) -> Option<Load>;
-    fn counter(&self, counter: u8) -> u64;
-    fn node(&self, name: &str) -> Option<NodeRecord>;
+    fn row<K: Key, V: Value>(&self, tree: &Tree<K, V>, key: &K) -> Option<V>;
     fn nodes(&self) -> Vec<NodeRecord>;
-    fn group(&self, name: &str) -> Option<GroupRecord>;
     fn groups(&self) -> Vec<GroupRecord>;
-    fn move_record(&self, id: MoveId) -> Option<MoveRecord>;
+
+    fn cluster(&self) -> Option<Cluster> {
+        self.row(&CLUSTER, &0)
+    }
+
+    fn cpu_load(&self) -> Option<Load> {
+        self.row(&LOAD, &0)
+    }
+
+    fn counter(&self, counter: u8) -> u64 {
+        self.row(&COUNTERS, &counter).unwrap_or(0)
+    }
+
+    fn node(&self, name: &str) -> Option<NodeRecord> {
+        self.row(&NODES, &name.to_owned())
+    }
+
+    fn group(&self, name: &str) -> Option<GroupRecord> {
+        self.row(&GROUPS, &name.to_owned())
+    }
+
+    fn move_record(&self, id: MoveId) -> Option<MoveRecord> {
+        self.row(&MOVES, &id.0)
+    }
 
     /// A consistent copy of the state, for plans.
     fn load(&self) -> Result<State, Refusal> {
@@ -99,36 +118,16 @@ impl Rows for Turn<'_, Directory> {
         Turn::now(self)
     }
 
-    fn cluster(&self) -> Option<Cluster> {
-        self.get(&CLUSTER, &0)
-    }
-
-    fn cpu_load(&self) -> Option<Load> {
-        self.get(&LOAD, &0)
-    }
-
-    fn counter(&self, counter: u8) -> u64 {
-        self.get(&COUNTERS, &counter).unwrap_or(0)
-    }
-
-    fn node(&self, name: &str) -> Option<NodeRecord> {
-        self.get(&NODES, &name.to_owned())
+    fn row<K: Key, V: Value>(&self, tree: &Tree<K, V>, key: &K) -> Option<V> {
+        self.get(tree, key)
     }
 
     fn nodes(&self) -> Vec<NodeRecord> {
         self.first(&NODES, NODES_MAX).into_iter().map(|(_, node)| node).collect()
     }
 
-    fn group(&self, name: &str) -> Option<GroupRecord> {
-        self.get(&GROUPS, &name.to_owned())
-    }
-
     fn groups(&self) -> Vec<GroupRecord> {
         self.first(&GROUPS, GROUPS_MAX).into_iter().map(|(_, group)| group).collect()
-    }
-
-    fn move_record(&self, id: MoveId) -> Option<MoveRecord> {
-        self.get(&MOVES, &id.0)
     }
 }
 
@@ -137,36 +136,16 @@ impl Rows for View<'_> {
         View::now(self)
     }
 
-    fn cluster(&self) -> Option<Cluster> {
-        self.get(&CLUSTER, &0)
-    }
-
-    fn cpu_load(&self) -> Option<Load> {
-        self.get(&LOAD, &0)
-    }
-
-    fn counter(&self, counter: u8) -> u64 {
-        self.get(&COUNTERS, &counter).unwrap_or(0)
-    }
-
-    fn node(&self, name: &str) -> Option<NodeRecord> {
-        self.get(&NODES, &name.to_owned())
+    fn row<K: Key, V: Value>(&self, tree: &Tree<K, V>, key: &K) -> Option<V> {
+        self.get(tree, key)
     }
 
     fn nodes(&self) -> Vec<NodeRecord> {
         self.all(&NODES).map(|(_, node)| node).collect()
     }
 
-    fn group(&self, name: &str) -> Option<GroupRecord> {
-        self.get(&GROUPS, &name.to_owned())
-    }
-
     fn groups(&self) -> Vec<GroupRecord> {
         self.all(&GROUPS).map(|(_, group)| group).collect()
-    }
-
-    fn move_record(&self, id: MoveId) -> Option<MoveRecord> {
-        self.get(&MOVES, &id.0)
     }
 }
 

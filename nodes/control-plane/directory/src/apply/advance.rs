@@ -15,7 +15,8 @@ use crate::state::{Rows, audit, put_group, put_move};
 /// After a failed or cancelled move, the reconciler starts no move of the group for this long, in seconds.
 const BACKOFF_SECS: i64 = 30;
 
-pub(crate) fn advance(
+#[group::handler]
+fn advance(
     turn: &mut Turn<'_, Directory>,
     AdvanceMove { id, phase, step }: AdvanceMove,
 ) -> Result<Box<MoveRecord>, Refusal> {

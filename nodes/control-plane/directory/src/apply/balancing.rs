@@ -10,10 +10,8 @@ use crate::records::{AuditAction, GroupRecord, MoveCause, MovePhase, MoveRecord,
 use crate::service::Directory;
 use crate::state::{CLUSTER, Rows, audit, put_group};
 
-pub(crate) fn set(
-    turn: &mut Turn<'_, Directory>,
-    SetBalancing { enabled }: SetBalancing,
-) -> Result<(), Refusal> {
+#[group::handler]
+fn set(turn: &mut Turn<'_, Directory>, SetBalancing { enabled }: SetBalancing) -> Result<(), Refusal> {
     let mut cluster = turn.cluster().ok_or(Refusal::NotInitialized)?;
 
     if cluster.balancing != enabled {
@@ -24,10 +22,8 @@ pub(crate) fn set(
     Ok(())
 }
 
-pub(crate) fn unpin(
-    turn: &mut Turn<'_, Directory>,
-    UnpinGroup { group }: &UnpinGroup,
-) -> Result<(), Refusal> {
+#[group::handler]
+fn unpin(turn: &mut Turn<'_, Directory>, UnpinGroup { group }: &UnpinGroup) -> Result<(), Refusal> {
     let mut record = turn.group_or(group)?;
 
     if !record.pins.is_empty() {
@@ -39,10 +35,8 @@ pub(crate) fn unpin(
     Ok(())
 }
 
-pub(crate) fn balance(
-    turn: &mut Turn<'_, Directory>,
-    Balance { revision, planned }: &Balance,
-) -> Result<(), Refusal> {
+#[group::handler]
+fn balance(turn: &mut Turn<'_, Directory>, Balance { revision, planned }: &Balance) -> Result<(), Refusal> {
     let state = turn.load()?;
     if state.revision != *revision {
         return Ok(());

@@ -8,7 +8,8 @@ use crate::records::{Abort, AuditAction, MovePhase, MoveRecord};
 use crate::service::Directory;
 use crate::state::{Rows, audit, put_move};
 
-pub(crate) fn cancel_move(
+#[group::handler]
+fn cancel_move(
     turn: &mut Turn<'_, Directory>,
     CancelMove { id }: CancelMove,
 ) -> Result<Box<MoveRecord>, Refusal> {

@@ -7,7 +7,8 @@ use crate::records::AuditAction;
 use crate::service::Directory;
 use crate::state::audit;
 
-pub(crate) fn clock_reset(
+#[group::handler]
+fn clock_reset(
     turn: &mut Turn<'_, Directory>,
     RecordClockReset { group, secs }: &RecordClockReset,
 ) -> Result<(), Refusal> {

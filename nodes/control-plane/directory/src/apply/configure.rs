@@ -23,7 +23,8 @@ const SHARDS_MAX: u16 = 1_024;
 /// Largest number of changes that one audit record lists.
 const NAMED_MAX: usize = 20;
 
-pub(crate) fn configure(
+#[group::handler]
+fn configure(
     turn: &mut Turn<'_, Directory>,
     ConfigureCluster { settings, force }: ConfigureCluster,
 ) -> Result<(), Refusal> {

@@ -9,7 +9,8 @@ use crate::records::{AuditAction, InvalidField, Lifecycle, NodeRecord, Plan};
 use crate::service::Directory;
 use crate::state::{Rows, audit, put_group, put_node};
 
-pub(crate) fn decommission(
+#[group::handler]
+fn decommission(
     turn: &mut Turn<'_, Directory>,
     DecommissionNode { node, force }: &DecommissionNode,
 ) -> Result<StartedMoves, Refusal> {

@@ -9,7 +9,8 @@ use crate::records::{AuditAction, Lifecycle, MoveRecord, NodeRecord, Plan, State
 use crate::service::Directory;
 use crate::state::{Rows, audit, put_node};
 
-pub(crate) fn drain(
+#[group::handler]
+fn drain(
     turn: &mut Turn<'_, Directory>,
     DrainNode { node, force }: &DrainNode,
 ) -> Result<StartedMoves, Refusal> {

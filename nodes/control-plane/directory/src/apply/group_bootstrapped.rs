@@ -8,7 +8,8 @@ use crate::records::{AuditAction, ReplicaLocation};
 use crate::service::Directory;
 use crate::state::{Rows, audit, put_group};
 
-pub(crate) fn group_bootstrapped(
+#[group::handler]
+fn group_bootstrapped(
     turn: &mut Turn<'_, Directory>,
     RecordGroupBootstrapped { group, node, replica }: RecordGroupBootstrapped,
 ) -> Result<(), Refusal> {

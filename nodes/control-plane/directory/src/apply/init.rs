@@ -17,10 +17,8 @@ use crate::records::{
 use crate::service::Directory;
 use crate::state::{CLUSTER, INIT_DIGEST, Rows, audit, put_group, put_node};
 
-pub(crate) fn init(
-    turn: &mut Turn<'_, Directory>,
-    InitCluster { cluster: init }: InitCluster,
-) -> Result<(), Refusal> {
+#[group::handler]
+fn init(turn: &mut Turn<'_, Directory>, InitCluster { cluster: init }: InitCluster) -> Result<(), Refusal> {
     let digest = codec::hash128(&[&codec::encode(&*init)]);
     if let Some(cluster) = turn.cluster() {
         // A retry with the same content succeeds.

@@ -9,7 +9,8 @@ use crate::state::{LOAD, Rows, put_group, put_node};
 /// More than any group has, and too little to overflow the sums of a plan.
 const GROUP_BYTES_MAX: u64 = 1 << 48;
 
-pub(crate) fn measured(turn: &mut Turn<'_, Directory>, measured: &RecordMeasurements) -> Result<(), Refusal> {
+#[group::handler]
+fn measured(turn: &mut Turn<'_, Directory>, measured: &RecordMeasurements) -> Result<(), Refusal> {
     turn.cluster().ok_or(Refusal::NotInitialized)?;
     for (name, free) in &measured.disk_free_bytes {
         if let Some(mut node) = turn.node(name) {

@@ -7,7 +7,8 @@ use crate::records::{AuditAction, NodeRecord};
 use crate::service::Directory;
 use crate::state::{Rows, audit, put_node};
 
-pub(crate) fn node_down(
+#[group::handler]
+fn node_down(
     turn: &mut Turn<'_, Directory>,
     RecordNodeDown { node }: &RecordNodeDown,
 ) -> Result<Box<NodeRecord>, Refusal> {

@@ -8,7 +8,8 @@ use crate::records::{AuditAction, GroupRecord, InvalidField, Lifecycle, NodeReco
 use crate::service::Directory;
 use crate::state::{CLUSTER, Rows, audit, put_node};
 
-pub(crate) fn node_drained(
+#[group::handler]
+fn node_drained(
     turn: &mut Turn<'_, Directory>,
     RecordNodeDrained { node }: &RecordNodeDrained,
 ) -> Result<Box<NodeRecord>, Refusal> {

@@ -8,7 +8,8 @@ use crate::records::{AuditAction, Counted, InvalidField, Lifecycle, NodeProfile,
 use crate::service::Directory;
 use crate::state::{NODES_MAX, Rows, audit, put_node};
 
-pub(crate) fn node_up(
+#[group::handler]
+fn node_up(
     turn: &mut Turn<'_, Directory>,
     RecordNodeUp { profile }: RecordNodeUp,
 ) -> Result<Box<NodeRecord>, Refusal> {

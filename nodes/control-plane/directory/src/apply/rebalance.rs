@@ -9,10 +9,8 @@ use crate::records::AuditAction;
 use crate::service::Directory;
 use crate::state::{Rows, audit};
 
-pub(crate) fn rebalance(
-    turn: &mut Turn<'_, Directory>,
-    _: RebalanceCluster,
-) -> Result<StartedMoves, Refusal> {
+#[group::handler]
+fn rebalance(turn: &mut Turn<'_, Directory>, _: RebalanceCluster) -> Result<StartedMoves, Refusal> {
     let state = turn.load()?;
     let plan = plan::rebalance(&state);
 

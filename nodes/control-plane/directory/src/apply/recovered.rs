@@ -9,7 +9,8 @@ use crate::records::{Abort, AuditAction, InvalidField, MovePhase, ReplicaLocatio
 use crate::service::Directory;
 use crate::state::{Rows, audit, put_group, put_move};
 
-pub(crate) fn recovered(
+#[group::handler]
+fn recovered(
     turn: &mut Turn<'_, Directory>,
     RecordRecovery { group, node, replica }: RecordRecovery,
 ) -> Result<(), Refusal> {

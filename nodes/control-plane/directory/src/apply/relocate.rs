@@ -9,7 +9,8 @@ use crate::records::{MoveCause, MoveRecord};
 use crate::service::Directory;
 use crate::state::Rows;
 
-pub(crate) fn relocate(
+#[group::handler]
+fn relocate(
     turn: &mut Turn<'_, Directory>,
     CreateMove { group, from, to, leader_only }: &CreateMove,
 ) -> Result<Box<MoveRecord>, Refusal> {

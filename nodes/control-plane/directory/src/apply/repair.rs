@@ -8,7 +8,8 @@ use crate::plan;
 use crate::service::Directory;
 use crate::state::Rows;
 
-pub(crate) fn repair(turn: &mut Turn<'_, Directory>, _: Repair) -> Result<StartedMoves, Refusal> {
+#[group::handler]
+fn repair(turn: &mut Turn<'_, Directory>, _: Repair) -> Result<StartedMoves, Refusal> {
     let state = turn.load()?;
     let plan = plan::repair(&state);
 

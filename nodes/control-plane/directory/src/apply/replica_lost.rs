@@ -7,7 +7,8 @@ use crate::records::AuditAction;
 use crate::service::Directory;
 use crate::state::{Rows, audit, put_group};
 
-pub(crate) fn replica_lost(
+#[group::handler]
+fn replica_lost(
     turn: &mut Turn<'_, Directory>,
     RecordReplicaLost { group, node, replica }: &RecordReplicaLost,
 ) -> Result<(), Refusal> {

@@ -7,7 +7,8 @@ use crate::records::AuditAction;
 use crate::service::Directory;
 use crate::state::{Rows, audit, put_group};
 
-pub(crate) fn replica_returned(
+#[group::handler]
+fn replica_returned(
     turn: &mut Turn<'_, Directory>,
     RecordReplicaReturned { group, node, replica }: &RecordReplicaReturned,
 ) -> Result<(), Refusal> {

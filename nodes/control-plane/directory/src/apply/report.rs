@@ -6,10 +6,8 @@ use crate::contract::{RecordProgress, Refusal};
 use crate::service::Directory;
 use crate::state::{Rows, put_move};
 
-pub(crate) fn report(
-    turn: &mut Turn<'_, Directory>,
-    RecordProgress { moves }: &RecordProgress,
-) -> Result<(), Refusal> {
+#[group::handler]
+fn report(turn: &mut Turn<'_, Directory>, RecordProgress { moves }: &RecordProgress) -> Result<(), Refusal> {
     for (id, progress) in moves {
         let record = turn.move_record(*id).filter(|record| !record.phase.is_final());
         if let Some(mut record) = record.filter(|record| record.progress != *progress) {

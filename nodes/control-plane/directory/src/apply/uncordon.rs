@@ -8,7 +8,8 @@ use crate::records::{AuditAction, Lifecycle, MoveCause, MovePhase, NodeRecord};
 use crate::service::Directory;
 use crate::state::{Rows, audit, put_node};
 
-pub(crate) fn uncordon(
+#[group::handler]
+fn uncordon(
     turn: &mut Turn<'_, Directory>,
     UncordonNode { node }: &UncordonNode,
 ) -> Result<Box<NodeRecord>, Refusal> {

@@ -9,16 +9,10 @@ use tokio::time::Instant;
 use crate::records::{MoveId, Progress};
 
 /// The progress of all moves that are executed on this node. Cheap to clone.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub(crate) struct ProgressTracker {
     current: Arc<watch::Sender<Arc<BTreeMap<MoveId, Progress>>>>,
     first: Arc<Mutex<BTreeMap<MoveId, (Instant, Progress)>>>,
-}
-
-impl Default for ProgressTracker {
-    fn default() -> Self {
-        Self { current: Arc::new(watch::channel(Arc::default()).0), first: Arc::default() }
-    }
 }
 
 impl ProgressTracker {

@@ -21,12 +21,17 @@ pub struct Difference {
 }
 
 /// A setting of the cluster or of a service. `Display` has its path: `services.pdf.replicas`.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, derive_more::Display)]
 pub enum Setting {
+    #[display("cluster.replace_after")]
     ReplaceAfter,
+    #[display("services.{service}.shards")]
     Shards { service: String },
+    #[display("services.{service}.replicas")]
     Replicas { service: String },
+    #[display("services.{service}.only_on")]
     OnlyOn { service: String },
+    #[display("services.{service}.never_with")]
     NeverWith { service: String },
 }
 
@@ -39,18 +44,6 @@ pub enum SettingValue {
     Labels(BTreeSet<String>),
     /// Services, sorted.
     Services(BTreeSet<String>),
-}
-
-impl fmt::Display for Setting {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::ReplaceAfter => f.write_str("cluster.replace_after"),
-            Self::Shards { service } => write!(f, "services.{service}.shards"),
-            Self::Replicas { service } => write!(f, "services.{service}.replicas"),
-            Self::OnlyOn { service } => write!(f, "services.{service}.only_on"),
-            Self::NeverWith { service } => write!(f, "services.{service}.never_with"),
-        }
-    }
 }
 
 impl fmt::Display for SettingValue {

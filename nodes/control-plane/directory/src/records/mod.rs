@@ -19,7 +19,6 @@ pub use plans::{GroupAtRisk, Plan, PlannedLoad, PlannedMove, RemainingReplica, S
 pub use refusal::{Counted, PlacementRule, Refusal};
 
 use std::collections::BTreeMap;
-use std::fmt;
 
 use group::engine::Version;
 use protocol::Timestamp;
@@ -145,7 +144,10 @@ pub struct NodeRecord {
 }
 
 /// The lifecycle stage of a node, whether it is up or down.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, derive_more::Display,
+)]
+#[display(rename_all = "lowercase")]
 pub enum Lifecycle {
     /// It takes replicas and leaders.
     Active,
@@ -154,21 +156,10 @@ pub enum Lifecycle {
     /// All replicas that can move have moved; it takes no new ones.
     Drained,
     /// Its replicas and leaders are moving to other nodes, after which it is removed permanently.
+    #[display("being decommissioned")]
     Decommissioning,
     /// It was removed permanently; its certificate is denied.
     Decommissioned,
-}
-
-impl fmt::Display for Lifecycle {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Active => "active",
-            Self::Draining => "draining",
-            Self::Drained => "drained",
-            Self::Decommissioning => "being decommissioned",
-            Self::Decommissioned => "decommissioned",
-        })
-    }
 }
 
 impl Lifecycle {
@@ -185,9 +176,12 @@ impl Lifecycle {
 }
 
 /// The state of a node, as operators see it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, derive_more::Display,
+)]
 #[cfg_attr(feature = "openapi", derive(poem_openapi::Enum), oai(rename_all = "snake_case"))]
 #[serde(rename_all = "snake_case")]
+#[display(rename_all = "lowercase")]
 pub enum NodeState {
     /// It serves.
     Up,
@@ -215,18 +209,6 @@ impl NodeRecord {
     /// Its state as it was recorded.
     pub fn state(&self) -> NodeState {
         self.lifecycle.state(self.up)
-    }
-}
-
-impl fmt::Display for NodeState {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Up => "up",
-            Self::Down => "down",
-            Self::Draining => "draining",
-            Self::Drained => "drained",
-            Self::Decommissioned => "decommissioned",
-        })
     }
 }
 

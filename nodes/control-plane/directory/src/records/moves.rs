@@ -100,7 +100,10 @@ impl fmt::Display for MovePhase {
 }
 
 /// Why a move was created.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, derive_more::Display,
+)]
+#[display(rename_all = "lowercase")]
 pub enum MoveCause {
     /// An operator requested it.
     Operator,
@@ -117,22 +120,8 @@ pub enum MoveCause {
     /// The settings have changed: the group has too many replicas, or one that violates a placement rule.
     Settings,
     /// Automatic balancing.
+    #[display("automatic balancing: {_0}")]
     Balancing(Imbalance),
-}
-
-impl fmt::Display for MoveCause {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Operator => "operator",
-            Self::Growth => "growth",
-            Self::Repair => "repair",
-            Self::Drain => "drain",
-            Self::Decommission => "decommission",
-            Self::Rebalance => "rebalance",
-            Self::Settings => "settings",
-            Self::Balancing(imbalance) => return write!(f, "automatic balancing: {imbalance}"),
-        })
-    }
 }
 
 /// A move: a change of a group's members, or of its leader.
