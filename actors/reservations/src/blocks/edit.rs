@@ -117,7 +117,7 @@ pub(crate) fn import(
 /// Prevents the calendar's counters from overflowing.
 fn check_taken(turn: &Turn<'_>, hotel: &Hotel, block: &Block) -> Result<(), Refusal> {
     let is_full = |&(room_type, night): &(RoomTypeId, Date)| {
-        Calendar::of_turn(turn, room_type, night, night).night(night).taken > TAKEN_MAX
+        Calendar::in_turn(turn, room_type, night, night).night(night).taken > TAKEN_MAX
     };
     block.blocked().into_keys().find(is_full).map_or(Ok(()), |place| Err(does_not_fit(hotel, place)))
 }
@@ -175,7 +175,7 @@ pub(crate) fn schedule_all(turn: &mut Turn<'_>, hotel: HotelId, today: Date) {
 
 fn schedule(turn: &mut Turn<'_>, block: &Block) {
     // The id only distinguishes timers with the same time.
-    let clock = HotelClock::of(turn, block.hotel);
+    let clock = HotelClock::new(turn, block.hotel);
     let key = ReservationId(block.id.0);
     clock.schedule(turn, block.cut_off_at, key, Timer::CutOffBlock(block.id));
 }

@@ -134,7 +134,7 @@ fn check_beyond(
                 return Err(Refusal::SoldOut { night: *night });
             }
             let is_new = after.taken.contains_key(place) && !before.taken.contains_key(place);
-            if is_new && Calendar::of_turn(turn, *room_type, *night, *night).night(*night).stop_sell {
+            if is_new && Calendar::in_turn(turn, *room_type, *night, *night).night(*night).stop_sell {
                 return Err(Refusal::StopSell { night: *night });
             }
         }

@@ -29,7 +29,7 @@ pub(super) fn log_agreed(
 ) -> Result<(), Refusal> {
     for rooms in after.iter().filter(|rooms| !before.contains(rooms)) {
         let Some(amount) = rooms.amount else { continue };
-        let calendar = Calendar::of_turn(turn, rooms.room_type, rooms.check_in, rooms.check_out);
+        let calendar = Calendar::in_turn(turn, rooms.room_type, rooms.check_in, rooms.check_out);
         let (mut list_total, mut total) = (0_i64, 0_i64);
         for night in (rooms.check_in.0..rooms.check_out.0).map(Date) {
             let standard = standard_price(hotel, &calendar, rooms, night).unwrap_or(amount);
@@ -53,7 +53,7 @@ pub(crate) fn reduction(turn: &Turn<'_>, reservation: &Reservation) -> Option<i6
     let reductions = reservation.nights().filter_map(|night| {
         let agreed = block.price(night.rate_plan, night.date)?;
         let rooms = block.details.rooms.iter().find(|rooms| rooms.rate_plan == night.rate_plan)?;
-        let calendar = Calendar::of_turn(turn, rooms.room_type, night.date, night.date);
+        let calendar = Calendar::in_turn(turn, rooms.room_type, night.date, night.date);
         Some((standard_price(&hotel, &calendar, rooms, night.date)? - agreed).max(0))
     });
     Some(reductions.fold(0, i64::saturating_add))
@@ -97,7 +97,7 @@ fn price_of_rest(view: &View<'_>, hotel: &Hotel, block: &Block) -> i64 {
     let today = hotels::business_date(view, hotel);
     let mut prices = BTreeMap::new();
     for rooms in &block.details.rooms {
-        let calendar = Calendar::of_view(view, rooms.room_type, rooms.check_in, rooms.check_out);
+        let calendar = Calendar::in_view(view, rooms.room_type, rooms.check_in, rooms.check_out);
         for night in (rooms.check_in.max(today).0..rooms.check_out.0).map(Date) {
             let agreed = block.price(rooms.rate_plan, night);
             let price = agreed.or_else(|| standard_price(hotel, &calendar, rooms, night)).unwrap_or(0);

@@ -231,7 +231,7 @@ fn extend_hold(turn: &mut Turn<'_>, reservation: &mut Reservation, for_change: b
     *expires_at = expires_at.plus_secs(frame::settings(turn).hold_extension_secs.into());
     *extended = true;
     let expires_at = *expires_at;
-    let clock = HotelClock::of(turn, reservation.hotel);
+    let clock = HotelClock::new(turn, reservation.hotel);
     record(reservation, clock.now, TimelineEvent::HoldExtended);
     clock.schedule(turn, expires_at, reservation.id, Timer::ExpireHold(reservation.id));
 }

@@ -60,7 +60,7 @@ fn settle_folio(turn: &mut Turn<'_>, before: Option<&Reservation>, after: &mut R
     if !after.missing_transfers().is_empty() {
         Posting::at(turn, after, now).fit_transfer_to_portal(after);
     }
-    if write_offs::make_credit(after) {
+    if write_offs::must_shrink(after) {
         Posting::at(turn, after, now).shrink_write_offs(after);
     }
     refund::drop_used_up_refunds(turn, after);

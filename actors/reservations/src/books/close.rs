@@ -74,7 +74,7 @@ fn seal(turn: &mut Turn<'_>, books: &mut Books) -> usize {
 fn statistics(turn: &Turn<'_>, books: &Books, hotel: &Hotel, rooms: &[Room]) -> Figures {
     let date = books.sealing.date;
     let mut day = [(date, turn.get(&OPEN_DAYS, &books.day_key(date)).unwrap_or_default())];
-    days::add_rooms(&mut day, hotel, rooms, &|room_type| Calendar::of_turn(turn, room_type, date, date));
+    days::add_rooms(&mut day, hotel, rooms, &|room_type| Calendar::in_turn(turn, room_type, date, date));
     let [(_, mut figures)] = day;
     let added = turn.get(&PAST_DAYS, &books.day_key(date)).unwrap_or_default();
     figures.add_all(corrections::made_on(date, added));

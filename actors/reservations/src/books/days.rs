@@ -38,7 +38,7 @@ pub(crate) fn of_period(view: &View<'_>, hotel: &Hotel, period: Nights) -> Vec<(
     if let Some(&(from, _)) = days.get(sealed) {
         let rooms = closed_from_in_view(view, hotel.id, from);
         add_rooms(&mut days[sealed..], hotel, &rooms, &|room_type| {
-            Calendar::of_view(view, room_type, from, period.to)
+            Calendar::in_view(view, room_type, from, period.to)
         });
     }
     days

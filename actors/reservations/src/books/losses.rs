@@ -111,28 +111,28 @@ pub(super) fn days_open_until(turn: &Turn<'_>, hotel: HotelId) -> Option<Timesta
 }
 
 /// The losses of the shard, and how far a hotel has dealt with them.
-pub(crate) fn of_hotel(turn: &Turn<'_>, hotel: HotelId) -> (Losses, HotelLosses) {
+pub(crate) fn at_hotel(turn: &Turn<'_>, hotel: HotelId) -> (Losses, HotelLosses) {
     (turn.get(&LOSSES, &0).unwrap_or_default(), turn.get(&HOTEL_LOSSES, &hotel).unwrap_or_default())
 }
 
 pub(crate) fn charges_wait(turn: &Turn<'_>, hotel: HotelId) -> bool {
-    let (losses, own) = of_hotel(turn, hotel);
+    let (losses, own) = at_hotel(turn, hotel);
     losses.holds_charges(own)
 }
 
 pub(crate) fn numbers_wait(turn: &Turn<'_>, hotel: HotelId) -> bool {
-    let (losses, own) = of_hotel(turn, hotel);
+    let (losses, own) = at_hotel(turn, hotel);
     losses.holds_numbers(own)
 }
 
 /// A number that grows whenever the hotel's documents must begin a series.
 pub(crate) fn series(turn: &Turn<'_>, hotel: HotelId) -> u32 {
-    turn.series() + of_hotel(turn, hotel).1.series
+    turn.series() + at_hotel(turn, hotel).1.series
 }
 
 /// Begins a new series of numbers, if a gap has put the hotel's numbers in doubt.
 pub(crate) fn renumber(turn: &mut Turn<'_>, hotel: HotelId) {
-    let (losses, own) = of_hotel(turn, hotel);
+    let (losses, own) = at_hotel(turn, hotel);
     if losses.holds_numbers(own) {
         let own = HotelLosses { renumbered_until: losses.doubted_until, series: own.series + 1, ..own };
         turn.put(&HOTEL_LOSSES, &hotel, &own);
@@ -141,7 +141,7 @@ pub(crate) fn renumber(turn: &mut Turn<'_>, hotel: HotelId) {
 }
 
 pub(crate) fn resume_receipts(turn: &mut Turn<'_>, hotel: HotelId, until: Timestamp) {
-    turn.emit(hotel.0, ResumeReceipts { hotel, until, series: of_hotel(turn, hotel).1.series });
+    turn.emit(hotel.0, ResumeReceipts { hotel, until, series: at_hotel(turn, hotel).1.series });
 }
 
 /// The days no longer stay open. If nobody has answered for a gap, a series begins, and the charges that have waited become tasks.
@@ -150,7 +150,7 @@ pub(super) fn expire(turn: &mut Turn<'_>, hotel: HotelId) {
         return;
     }
     renumber(turn, hotel);
-    let (losses, own) = of_hotel(turn, hotel);
+    let (losses, own) = at_hotel(turn, hotel);
     turn.put(&HOTEL_LOSSES, &hotel, &HotelLosses { expired_until: losses.gap_until, ..own });
     for ((_, id), ()) in turn.scan(&HELD_CHARGES, &(hotel,), usize::MAX) {
         // The collection removes the row, which the refund has to see.
@@ -161,7 +161,7 @@ pub(super) fn expire(turn: &mut Turn<'_>, hotel: HotelId) {
 
 /// Closes the lost periods so far for one hotel. Returns whether it had any.
 pub(crate) fn close(turn: &mut Turn<'_>, hotel: HotelId) -> bool {
-    let (losses, own) = of_hotel(turn, hotel);
+    let (losses, own) = at_hotel(turn, hotel);
     let Some(period) = losses.open_for(own) else { return false };
     turn.put(&HOTEL_LOSSES, &hotel, &HotelLosses { closed_until: period.until, ahead_millis: 0, ..own });
     for (key, ()) in turn.scan(&HELD_CHARGES, &(hotel,), usize::MAX) {

@@ -97,7 +97,7 @@ impl Books {
     pub fn current(turn: &mut Turn<'_>, hotel: HotelId) -> Self {
         let stored = turn.get(&BOOKS, &hotel);
         let bank = turn.get(&BANK, &0);
-        let now = HotelClock::of(turn, hotel).now;
+        let now = HotelClock::new(turn, hotel).now;
         let mut books = match stored {
             Some(books) if books.bank == bank && now < books.closes_at && books.derivation == DERIVATION => {
                 return books;
@@ -154,7 +154,7 @@ impl Books {
     /// end. The caller stores the books.
     pub fn open_business_date(&mut self, turn: &mut Turn<'_>, hotel: &Hotel) {
         let zone = zone::in_turn(turn, &hotel.time_zone);
-        let now = HotelClock::of(turn, hotel.id).now;
+        let now = HotelClock::new(turn, hotel.id).now;
         let open_until = losses::days_open_until(turn, hotel.id);
         if open_until.is_none() {
             losses::expire(turn, hotel.id);
@@ -184,7 +184,7 @@ impl Books {
     /// Sets a timer, by the hotel's clock. The timers that were set before then do nothing.
     pub fn wake_at(&mut self, turn: &mut Turn<'_>, at: Timestamp) {
         self.wakes_at = at;
-        let clock = HotelClock::of(turn, self.hotel);
+        let clock = HotelClock::new(turn, self.hotel);
         clock.schedule(turn, at, ReservationId(self.hotel.0), Timer::CloseDay(self.hotel));
     }
 
@@ -235,7 +235,7 @@ impl Books {
         if let Some(posted) = posted {
             posted.add_to(&mut figures, -1);
         }
-        let recent = first_pick_up_day(HotelClock::of(turn, self.hotel).now);
+        let recent = first_pick_up_day(HotelClock::new(turn, self.hotel).now);
         let mut changes: BTreeMap<Date, (JournalRow, Figures)> = BTreeMap::new();
         let empty = || (JournalRow::new(origin), Figures::default());
         let mut takings = cash_book::Takings::default();

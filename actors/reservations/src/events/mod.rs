@@ -117,7 +117,7 @@ pub(crate) fn of_room(kind: EventType, room: &Room) -> Change {
 }
 
 /// The event of a hotel that is written.
-pub(crate) fn of_hotel(row: &HotelRow) -> Change {
+pub(crate) fn hotel_change(row: &HotelRow) -> Change {
     let kind = if row.version == 1 { EventType::HotelCreated } else { EventType::HotelUpdated };
     let HotelRow { version, hotel, .. } = row;
     let reference = hotel.reference.clone();

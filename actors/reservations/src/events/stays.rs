@@ -85,7 +85,7 @@ pub(crate) fn schedule_moves(turn: &mut Turn<'_>, before: Option<&Reservation>, 
 
 /// Returns whether the day is still to come.
 fn schedule(turn: &mut Turn<'_>, reservation: &Reservation, date: Date) -> bool {
-    let clock = HotelClock::of(turn, reservation.hotel);
+    let clock = HotelClock::new(turn, reservation.hotel);
     let local = local_time(turn, reservation, clock.now);
     let begins_at = local.times.day_end.on(date, &local.zone);
     if begins_at > clock.now {

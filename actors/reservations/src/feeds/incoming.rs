@@ -78,7 +78,7 @@ fn judge(turn: &Turn<'_>, room: &Room, feed: &mut FeedNights, mut reading: FeedR
     let added = rules::added(feed, &reading.closed);
     let stays = stays_around(turn, room, &added);
     let unsaleable = added.span().map(|span| {
-        let calendar = Calendar::of_turn(turn, room.room_type, span.from, span.to);
+        let calendar = Calendar::in_turn(turn, room.room_type, span.from, span.to);
         let rooms = room_nights::inventory(turn, room.room_type).rooms;
         let busy = closures::occupied(room, &stays).union(&room.closed);
         let is_unsaleable = |&night: &Date| {

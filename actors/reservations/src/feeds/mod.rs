@@ -108,7 +108,7 @@ pub(crate) fn violations(view: &View<'_>) -> Vec<String> {
     }
     for (_, room) in view.all(&ROOMS) {
         let feeds = closures::feeds_in_view(view, &room);
-        let closed = closures::of_feeds(&feeds);
+        let closed = closures::closed_by_feeds(&feeds);
         let occupied = closures::occupied(&room, &stays_on(view, &room, &closed));
         if feeds.len() != room.feeds.len() || room.closed != closed.without(&occupied) {
             violations.push(format!("the closed nights of {} are not those of its feeds", room.id));

@@ -52,7 +52,7 @@ fn list_busy_periods(
     // A portal whose feed was removed may still sell the room, so it is served like any other reader.
     let reader = feeds.iter().find(|feed| Some(feed.id) == request.feed);
     let closed = match reader {
-        Some(reader) => closures::of_feeds(&feeds).without(&reader.nights.closed),
+        Some(reader) => closures::closed_by_feeds(&feeds).without(&reader.nights.closed),
         None => feeds.iter().fold(NightSet::default(), |all, feed| {
             all.union(&feed.nights.closed.without(&feed.nights.doubtful))
         }),
@@ -70,7 +70,7 @@ fn list_busy_periods(
         add(segments::nights(row).each().filter(is_foreign).collect(), Some(*id));
     }
     // Holds and stays without a room can use up the room type while this room is empty.
-    let calendar = Calendar::of_view(view, room.room_type, nights.from, nights.to);
+    let calendar = Calendar::in_view(view, room.room_type, nights.from, nights.to);
     let room_type = hotel.room_types.iter().find(|known| known.id == room.room_type);
     let rooms = room_type.map_or(0, |known| known.rooms);
     let is_on_sale = hotel.active && room_type.is_some_and(|known| known.active);

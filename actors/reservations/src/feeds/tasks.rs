@@ -19,11 +19,11 @@ use crate::records::{FEEDS, RESERVATIONS, ROOMS};
 use crate::rooms::closures;
 
 /// A hotel's feed tasks. `rooms` are its rooms that have feeds.
-pub(crate) fn of_hotel(view: &View<'_>, hotel: &Hotel, rooms: &[Room], today: Date) -> Vec<FeedTask> {
+pub(crate) fn list(view: &View<'_>, hotel: &Hotel, rooms: &[Room], today: Date) -> Vec<FeedTask> {
     let mut tasks = Vec::new();
     let coming = horizon(today);
     for room_type in hotel.room_types.iter().filter(|one| rooms.iter().any(|room| room.room_type == one.id)) {
-        let calendar = Calendar::of_view(view, room_type.id, coming.from, coming.to);
+        let calendar = Calendar::in_view(view, room_type.id, coming.from, coming.to);
         let is_short = |&night: &Date| {
             calendar.excess(night, room_type.rooms) > 0
                 && calendar.night(night).taken > closed_rooms(rooms, room_type.id, night)
@@ -129,7 +129,7 @@ fn dismiss(turn: &mut Turn<'_>, request: &DismissFeedTasks) -> Result<(), Refusa
     // No writes above this line, no refusals below it.
     let state = &mut feed.nights;
     if let Some(span) = state.closed.span() {
-        let calendar = Calendar::of_turn(turn, room.room_type, span.from, span.to);
+        let calendar = Calendar::in_turn(turn, room.room_type, span.from, span.to);
         let rooms = room_nights::inventory(turn, room.room_type).rooms;
         // Only contested nights are marked as checked, so that the others get a task if they become contested
         // later.

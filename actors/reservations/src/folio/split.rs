@@ -24,7 +24,7 @@ pub(crate) fn before_ending(reservation: &mut Reservation, stays: &[u16]) {
 }
 
 /// Separates the stays with these numbers from all others.
-pub(crate) fn off(reservation: &mut Reservation, stays: &[u16]) {
+pub(crate) fn separate_stays(reservation: &mut Reservation, stays: &[u16]) {
     split_parts(reservation, stays, |_| true);
 }
 

@@ -5,7 +5,7 @@ use contracts::reservations::{FolioItem, FolioLine, Payer, Reservation, WriteOff
 use super::Posting;
 
 /// Whether a write-off has to shrink, because its payer's balance is negative.
-pub(crate) fn make_credit(reservation: &Reservation) -> bool {
+pub(crate) fn must_shrink(reservation: &Reservation) -> bool {
     next_to_shrink(reservation).is_some()
 }
 

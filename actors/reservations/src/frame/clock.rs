@@ -21,7 +21,7 @@ pub(crate) struct HotelClock {
 }
 
 impl HotelClock {
-    pub fn of(turn: &Turn<'_>, hotel: HotelId) -> Self {
+    pub fn new(turn: &Turn<'_>, hotel: HotelId) -> Self {
         let ahead_millis = turn.get(&TEST_CLOCKS, &hotel).map(|row| row.ahead_millis);
         Self { hotel, ahead_millis, now: plus_millis(turn.now(), ahead_millis.unwrap_or(0)) }
     }
@@ -48,7 +48,7 @@ impl HotelClock {
 
 /// The time at a hotel in a turn.
 pub(crate) fn now(turn: &Turn<'_>, hotel: HotelId) -> Timestamp {
-    HotelClock::of(turn, hotel).now
+    HotelClock::new(turn, hotel).now
 }
 
 /// Schedules a timer of a reservation for the time `at` at its hotel.
@@ -58,7 +58,7 @@ pub(crate) fn schedule(
     at: Timestamp,
     timer: fn(ReservationId) -> Timer,
 ) {
-    HotelClock::of(turn, reservation.hotel).schedule(turn, at, reservation.id, timer(reservation.id));
+    HotelClock::new(turn, reservation.hotel).schedule(turn, at, reservation.id, timer(reservation.id));
 }
 
 /// The time at a hotel in a query.

@@ -210,7 +210,7 @@ fn write(turn: &mut Turn<'_>, hotel: Hotel, version: u32) -> HotelRow {
     super::emergency_mail::schedule(turn, &row);
     notify_search(turn, &row.hotel);
     ari_watch::hotel_changed(turn, row.hotel.id);
-    events::publish(turn, row.hotel.id, clock::now(turn, row.hotel.id), vec![events::of_hotel(&row)]);
+    events::publish(turn, row.hotel.id, clock::now(turn, row.hotel.id), vec![events::hotel_change(&row)]);
     row
 }
 

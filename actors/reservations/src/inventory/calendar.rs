@@ -40,12 +40,12 @@ pub(crate) struct Calendar {
 
 impl Calendar {
     /// Reads the rows of `from` to `to`, both included, in a turn.
-    pub fn of_turn(turn: &Turn<'_>, room_type: RoomTypeId, from: Date, to: Date) -> Self {
+    pub fn in_turn(turn: &Turn<'_>, room_type: RoomTypeId, from: Date, to: Date) -> Self {
         Self::read(room_type, from, to, |key| turn.get(&CALENDAR, key))
     }
 
     /// Reads the rows of `from` to `to`, both included, in a query.
-    pub fn of_view(view: &View<'_>, room_type: RoomTypeId, from: Date, to: Date) -> Self {
+    pub fn in_view(view: &View<'_>, room_type: RoomTypeId, from: Date, to: Date) -> Self {
         Self::read(room_type, from, to, |key| view.get(&CALENDAR, key))
     }
 

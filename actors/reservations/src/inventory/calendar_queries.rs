@@ -17,7 +17,7 @@ fn get_calendar(view: &View<'_>, request: &GetCalendar) -> Result<Vec<CalendarNi
     let hotel = view.get(&HOTELS, &hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
     let room_type =
         hotel.room_types.iter().find(|room| room.id == room_type).ok_or(Refusal::NoSuchRoomType)?;
-    let calendar = Calendar::of_view(view, room_type.id, nights.from, nights.to);
+    let calendar = Calendar::in_view(view, room_type.id, nights.from, nights.to);
     let rates = calendar.rates(room_type, hotel.currency);
     let priced = |night| {
         let prices = room_type.rate_plans.iter().map(|plan| (plan.id, rates.standard(plan, night)));

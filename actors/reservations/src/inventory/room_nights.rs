@@ -122,7 +122,7 @@ pub(crate) fn shortage(
     for (place @ (room_type, night), rooms) in after.iter().filter(|((_, night), _)| *night >= today) {
         let more = rooms.saturating_sub(before.get(place).copied().unwrap_or(0));
         let own = inventory(turn, *room_type);
-        if more > 0 && Calendar::of_turn(turn, *room_type, *night, *night).free(*night, own) < more {
+        if more > 0 && Calendar::in_turn(turn, *room_type, *night, *night).free(*night, own) < more {
             return Some(*place);
         }
     }
@@ -198,7 +198,7 @@ pub(crate) fn write(
     }
     for (room_type, nights) in changed {
         let (Some((first, _)), Some((last, _))) = (nights.first(), nights.last()) else { continue };
-        let mut calendar = Calendar::of_turn(turn, room_type, *first, *last);
+        let mut calendar = Calendar::in_turn(turn, room_type, *first, *last);
         // Consecutive nights with the same difference are handled as one stay.
         let runs = nights.chunk_by(|one, next| one.0.plus_days(1) == next.0 && one.1 == next.1);
         // Outages and closures can be longer than a stay.
@@ -226,7 +226,7 @@ pub(crate) fn write(
 pub(crate) fn mark_overbooked(turn: &mut Turn<'_>, taken: &RoomNights, today: Date) -> Vec<Date> {
     let mut nights = BTreeSet::new();
     for (room_type, night) in taken.keys().filter(|(_, night)| *night >= today) {
-        let mut calendar = Calendar::of_turn(turn, *room_type, *night, *night);
+        let mut calendar = Calendar::in_turn(turn, *room_type, *night, *night);
         let (chunk, index) = calendar.at_mut(*night);
         if chunk.mark_overbooked(index, inventory(turn, *room_type)) {
             calendar.write(turn);

@@ -81,7 +81,7 @@ pub(super) fn apply(
             hotel.room_types.iter().find(|known| known.id == id).ok_or(Refusal::NoSuchRoomType)?;
         let nights = edits.iter().map(|edit| edit.nights).fold(edits[0].nights, Nights::span);
         check_bounds(nights)?;
-        let mut calendar = Calendar::of_turn(turn, id, nights.from, nights.to);
+        let mut calendar = Calendar::in_turn(turn, id, nights.from, nights.to);
         replaced.extend(calendar_history::replaced(&calendar, &edits));
         let before: Vec<_> = nights.each().map(|night| (night, calendar.night(night))).collect();
         for edit in &edits {
@@ -91,7 +91,7 @@ pub(super) fn apply(
         let sets_price = edits.iter().flat_map(|edit| &edit.change.prices).any(|(_, price)| price.is_some());
         if sets_price && !request.allows_zero_price {
             let free = free_nights(&calendar, room_type, hotel.currency, nights);
-            let stored = || Calendar::of_turn(turn, id, nights.from, nights.to);
+            let stored = || Calendar::in_turn(turn, id, nights.from, nights.to);
             if !free.is_empty() && !free.is_subset(&free_nights(&stored(), room_type, hotel.currency, nights))
             {
                 return Err(Refusal::Invalid(InvalidField::ZeroPrice));

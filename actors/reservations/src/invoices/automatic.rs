@@ -36,7 +36,7 @@ pub(crate) fn issue_due(turn: &mut Turn<'_>, id: HotelId) -> usize {
     let mut done = 0;
     while let Some(key) = next(turn) {
         if done >= ROOMS_MAX {
-            let clock = HotelClock::of(turn, id);
+            let clock = HotelClock::new(turn, id);
             clock.schedule(turn, clock.now, ReservationId(id.0), Timer::CloseDay(id));
             break;
         }

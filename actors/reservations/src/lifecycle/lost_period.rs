@@ -65,7 +65,7 @@ pub(crate) fn close_quiet_gaps(turn: &mut Turn<'_>, after: HotelId) {
         turn.schedule(turn.now(), Timer::CloseQuietGaps(*last));
     }
     for (id, row) in hotels {
-        let (losses, own) = losses::of_hotel(turn, id);
+        let (losses, own) = losses::at_hotel(turn, id);
         let is_outage = !losses.lacks_data(own) && !losses.holds_numbers(own);
         if losses.open_for(own).is_some_and(|period| is_outage && !had_guests(turn, &row.hotel, period)) {
             close_for(turn, &row.hotel);
@@ -146,7 +146,7 @@ pub(crate) fn end(turn: &mut Turn<'_>) {
 
 #[group::handler]
 fn close(turn: &mut Turn<'_>, request: &CloseLostPeriod) -> Result<(), Refusal> {
-    let (losses, own) = losses::of_hotel(turn, request.hotel);
+    let (losses, own) = losses::at_hotel(turn, request.hotel);
     require_staff(turn, request.hotel, losses.lacks_data(own))?;
     let hotel = frame::hotel(turn, request.hotel)?;
     // No refusals below this line.
@@ -163,7 +163,7 @@ fn report_missing(turn: &mut Turn<'_>, request: &ReportMissingData) -> Result<()
     // No refusals below this line.
 
     losses::renumber(turn, hotel);
-    let (losses, own) = losses::of_hotel(turn, hotel);
+    let (losses, own) = losses::at_hotel(turn, hotel);
     if let Some(period) = losses.open_for(own).filter(|_| !losses.lacks_data(own)) {
         turn.put(&HOTEL_LOSSES, &hotel, &HotelLosses { missing_until: period.until, ..own });
         turn.emit(0, Publish::gap(period));
@@ -188,7 +188,7 @@ fn close_for(turn: &mut Turn<'_>, hotel: &Hotel) {
     }
 }
 
-pub(crate) fn of_hotel(view: &View<'_>, hotel: HotelId) -> Option<HotelLoss> {
+pub(crate) fn hotel_loss(view: &View<'_>, hotel: HotelId) -> Option<HotelLoss> {
     let losses = view.get(&LOSSES, &0)?;
     let own = view.get(&HOTEL_LOSSES, &hotel).unwrap_or_default();
     let period = losses.open_for(own).filter(|period| view.now() < period.until.plus_secs(LISTED_SECS))?;

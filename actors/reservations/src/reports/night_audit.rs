@@ -143,7 +143,7 @@ fn audit(view: &View<'_>, hotel: &Hotel, reader: &mut Reader<'_>) -> NightAudit 
     let closed = std::cell::LazyCell::new(|| crate::records::closed_from_in_view(view, hotel.id, today));
     let fed = crate::feeds::rooms_with_feeds(view, hotel.id);
     for room_type in &hotel.room_types {
-        let calendar = Calendar::of_view(view, room_type.id, nights.from, nights.to);
+        let calendar = Calendar::in_view(view, room_type.id, nights.from, nights.to);
         for night in nights.each() {
             // A closure may not be a booking, so it is reported as a feed task instead.
             let closures = crate::feeds::closed_rooms(&fed, room_type.id, night);
@@ -160,15 +160,15 @@ fn audit(view: &View<'_>, hotel: &Hotel, reader: &mut Reader<'_>) -> NightAudit 
         }
     }
     overbookings.sort_by_key(|overbooking| overbooking.night);
-    let feed_tasks = crate::feeds::tasks::of_hotel(view, hotel, &fed, today);
+    let feed_tasks = crate::feeds::tasks::list(view, hotel, &fed, today);
     let enquiries = crate::booking::sale::enquiries::waiting(view, hotel.id).len() as u32;
     let waiting_messages = view.scan(&crate::booking::trees::WAITING_MESSAGES, &prefix).count() as u32;
-    let loss = crate::lifecycle::lost_period::of_hotel(view, hotel.id);
+    let loss = crate::lifecycle::lost_period::hotel_loss(view, hotel.id);
     let lacks_doors = |room_type: &domain::RoomType| {
         let doors = view.get(&crate::rooms::trees::ROOM_COUNTS, &(hotel.id, room_type.id))? as u32;
         (1..room_type.rooms).contains(&doors).then_some((room_type.id, doors))
     };
-    let surge = crate::booking::sale::surge::of_hotel(view, hotel.id, today);
+    let surge = crate::booking::sale::surge::bookings(view, hotel.id, today);
     NightAudit {
         today,
         enquiries,

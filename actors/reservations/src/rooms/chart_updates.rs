@@ -84,7 +84,7 @@ fn changed_rows(
 }
 
 fn free_rooms(view: &View<'_>, room_type: &RoomType, nights: Nights) -> Vec<i64> {
-    let calendar = Calendar::of_view(view, room_type.id, nights.from, nights.to);
+    let calendar = Calendar::in_view(view, room_type.id, nights.from, nights.to);
     let free = |night| {
         let (chunk, index) = calendar.at(night);
         i64::from(chunk.rooms(index).unwrap_or(room_type.rooms)) - i64::from(chunk.taken(index))

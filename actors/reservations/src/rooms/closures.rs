@@ -26,13 +26,13 @@ pub(crate) fn feeds_in_view(view: &View<'_>, room: &Room) -> Vec<FeedState> {
 }
 
 /// The nights that any of these feeds has closed.
-pub(crate) fn of_feeds<'a>(feeds: impl IntoIterator<Item = &'a FeedState>) -> NightSet {
+pub(crate) fn closed_by_feeds<'a>(feeds: impl IntoIterator<Item = &'a FeedState>) -> NightSet {
     feeds.into_iter().flat_map(|feed| feed.nights.closed.periods()).copied().collect()
 }
 
 /// The nights on which the portal of a reservation has closed a room.
 pub(crate) fn closed_by_source(turn: &Turn<'_>, room: &Room, source: &Source) -> NightSet {
-    of_feeds(feeds_in_turn(turn, room).iter().filter(|feed| feed.is_source(source)))
+    closed_by_feeds(feeds_in_turn(turn, room).iter().filter(|feed| feed.is_source(source)))
 }
 
 /// The nights on which a room has one of these stays, or an outage.
@@ -57,7 +57,7 @@ pub(crate) fn recount(turn: &mut Turn<'_>, hotel: HotelId, room: RoomId, nights:
     let Some(mut room) = turn.get(&ROOMS, &(hotel, room)) else { return };
     let part = |all: &NightSet| nights.map_or_else(|| all.clone(), |nights| nights.intersection(all));
     let before = part(&room.closed);
-    let mut after = part(&of_feeds(&feeds_in_turn(turn, &room)));
+    let mut after = part(&closed_by_feeds(&feeds_in_turn(turn, &room)));
     if let Some(span) = after.span() {
         after = after.without(&occupied_within(turn, &room, span));
     }
@@ -96,7 +96,7 @@ pub(super) fn is_same_booking(turn: &Turn<'_>, room: &Room, row @ ((.., id, _), 
 pub(super) fn has_displaced(turn: &Turn<'_>, room: &Room, row: &Row) -> bool {
     let nights = segments::nights(row);
     let own = room_nights::inventory(turn, room.room_type);
-    let calendar = Calendar::of_turn(turn, room.room_type, nights.from, nights.to);
+    let calendar = Calendar::in_turn(turn, room.room_type, nights.from, nights.to);
     nights.each().filter(|night| room.closed.contains(*night)).any(|night| {
         let (chunk, index) = calendar.at(night);
         chunk.taken(index) > own.limit(chunk.rooms(index))

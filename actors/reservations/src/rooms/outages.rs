@@ -80,7 +80,7 @@ fn add(turn: &mut Turn<'_>, request: AddOutage) -> Result<Room, Refusal> {
 /// there is nowhere to move them, and they wait for a room like any overbooked stay.
 fn displaced_stays(turn: &Turn<'_>, room: &Room, nights: Nights) -> Result<Vec<Row>, Refusal> {
     let physical = Inventory { overbooking_max: 0, ..room_nights::inventory(turn, room.room_type) };
-    let calendar = Calendar::of_turn(turn, room.room_type, nights.from, nights.to);
+    let calendar = Calendar::in_turn(turn, room.room_type, nights.from, nights.to);
     let is_full = |night: Date| nights.contains(night) && calendar.free(night, physical) == 0;
     let mut stays = stays_in(turn, room, nights.from, nights.to.plus_days(1));
     for row in &mut stays {

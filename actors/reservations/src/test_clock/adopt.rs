@@ -59,7 +59,7 @@ pub(super) fn next_batch(turn: &mut Turn<'_>, hotel: HotelId) -> bool {
 }
 
 fn holds(turn: &mut Turn<'_>, hotel: HotelId, after: ReservationId) -> Option<Adoption> {
-    let clock = HotelClock::of(turn, hotel);
+    let clock = HotelClock::new(turn, hotel);
     let rows = turn.scan_after(&RESERVATIONS, &hotel.slot().number(), &after, ROWS_MAX);
     let next = rows.get(ROWS_MAX - 1).map(|(id, _)| Adoption::Holds(*id));
     for (id, reservation) in rows {
@@ -72,7 +72,7 @@ fn holds(turn: &mut Turn<'_>, hotel: HotelId, after: ReservationId) -> Option<Ad
 
 /// This replaces the timer that [`holds`] has given to a recent option.
 fn options(turn: &mut Turn<'_>, hotel: HotelId, date: Date, after: ReservationId) -> Option<Adoption> {
-    let clock = HotelClock::of(turn, hotel);
+    let clock = HotelClock::new(turn, hotel);
     let kind = Deadline::OfOption as u8;
     let rows = turn.scan_after(&DEADLINES, &(hotel, kind), &(hotel, kind, date, after), ROWS_MAX);
     let next = rows.get(ROWS_MAX - 1).map(|((_, _, date, id), ())| Adoption::Options(*date, *id));
@@ -88,7 +88,7 @@ fn options(turn: &mut Turn<'_>, hotel: HotelId, date: Date, after: ReservationId
 }
 
 fn bookings(turn: &mut Turn<'_>, hotel: HotelId, day: i64, after: ReservationId) -> Option<Adoption> {
-    let clock = HotelClock::of(turn, hotel);
+    let clock = HotelClock::new(turn, hotel);
     let today = today(turn, hotel);
     let rows =
         turn.scan_after(&BOOKING_LIST, &(hotel, BY_CHECK_IN), &(hotel, BY_CHECK_IN, day, after), ROWS_MAX);

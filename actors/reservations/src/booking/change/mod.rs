@@ -177,7 +177,7 @@ fn check_sold(
     let time_zone = zone::in_turn(turn, &facts.time_zone);
     let today = facts.times.business_date(&time_zone, now);
     let window = BookingWindow::new(&time_zone, facts.times, now, horizon_days, is_staff);
-    let mut calendar = Calendar::of_turn(turn, quote.room_type, stay.check_in(), stay.check_out());
+    let mut calendar = Calendar::in_turn(turn, quote.room_type, stay.check_in(), stay.check_out());
     booked.map_or_else(|| window.check(stay), |booked| dates::check(booked, stay, window))?;
     if let Some(booked) = waived_for {
         dates::open_for(&mut calendar, own, booked, stay, today, !is_staff);

@@ -17,7 +17,7 @@ use crate::{Turn, frame};
 
 /// Holds a change until it is paid. The caller has taken the rooms.
 pub(super) fn begin(turn: &mut Turn<'_>, reservation: &mut Reservation, change: StayChange) {
-    let clock = HotelClock::of(turn, reservation.hotel);
+    let clock = HotelClock::new(turn, reservation.hotel);
     let expires_at = clock.now.plus_secs(frame::settings(turn).hold_secs.into());
     let change = StayChange { status: ChangeStatus::AwaitingPayment, expires_at: Some(expires_at), ..change };
     reservation.changes.pending = Some(Box::new(PendingChange { change, extended: false }));

@@ -23,7 +23,7 @@ pub(crate) fn insert(
 ) -> Result<(), InvalidField> {
     let TransferredReservation { mut reservation, register: entries, review } = moved;
     let id = reservation.id;
-    let clock = HotelClock::of(turn, reservation.hotel);
+    let clock = HotelClock::new(turn, reservation.hotel);
     let now = clock.now;
     let today = zone::date_at(turn, &reservation.time_zone, now);
     for (stay, registration) in entries {

@@ -28,7 +28,7 @@ fn get_ari(view: &View<'_>, caller: &Principal, request: &GetAri) -> Result<Ari,
     let time_zone = zone::named(&hotel.time_zone);
     let horizon_days = view.get(&SETTINGS, &0).unwrap_or_default().horizon_days;
     let window = BookingWindow::new(&time_zone, hotel.times, now, horizon_days, false);
-    let calendar = Calendar::of_view(view, room_type.id, nights.from, nights.to);
+    let calendar = Calendar::in_view(view, room_type.id, nights.from, nights.to);
     let rates = calendar.rates(room_type, hotel.currency);
     let restrictions = |plan, day| {
         let closed = !(hotel.active && room_type.active && window.contains(day));

@@ -108,7 +108,7 @@ impl List<'_> {
         for (rooms, room_type, choice) in entries {
             let from = choice.stay.check_in();
             let to = choice.stay.check_out();
-            let calendar = Calendar::of_view(self.view, room_type.id, from, to);
+            let calendar = Calendar::in_view(self.view, room_type.id, from, to);
             let is_short = |night: &Date| {
                 self.pick_up.free(&calendar, *night, room_type.inventory(), 0) <= self.taken_on(rooms, *night)
             };

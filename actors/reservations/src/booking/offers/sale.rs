@@ -127,7 +127,7 @@ impl<'a> Sale<'a> {
         let nights_over = own.map_or(0, |own| kept_nights::count_over(&own.booked, stay, today));
         let stock = |room_type: &'a RoomType| {
             // The departure day is not a night of the stay, but can be closed to departure.
-            let mut calendar = Calendar::of_view(shop.view, room_type.id, stay.check_in(), stay.check_out());
+            let mut calendar = Calendar::in_view(shop.view, room_type.id, stay.check_in(), stay.check_out());
             let mut closed_plans = Vec::new();
             if let Some(own) = own {
                 let plans = room_type.rate_plans.iter().map(|plan| plan.id);

@@ -98,7 +98,7 @@ pub(in crate::booking) fn check(
 
 /// Schedules the invitation and the mail on [`keys`], unless their time has passed.
 pub(crate) fn schedule(turn: &mut Turn<'_>, reservation: &Reservation) {
-    let clock = HotelClock::of(turn, reservation.hotel);
+    let clock = HotelClock::new(turn, reservation.hotel);
     let at = due_at(turn, reservation);
     if at > clock.now && (is_invited(reservation) || keys::is_pending(turn, reservation)) {
         clock.schedule(turn, at, reservation.id, Timer::InviteToRegister(reservation.id));

@@ -46,7 +46,7 @@ pub(crate) fn hold_for(
 ) -> Result<Reservation, Refusal> {
     let Hold { quote, address, details, guest_names, .. } = &request;
     let total = quote.total;
-    let clock = HotelClock::of(turn, quote.hotel);
+    let clock = HotelClock::new(turn, quote.hotel);
     let now = clock.now;
     let settings = frame::settings(turn);
     check_quote(quote, 0)?;
@@ -93,7 +93,7 @@ pub(crate) fn hold_for(
             continue;
         }
         // An offer guarantees the price, not that the hotel still sells these nights.
-        let calendar = Calendar::of_turn(turn, part.room_type, stay.check_in(), stay.check_out());
+        let calendar = Calendar::in_turn(turn, part.room_type, stay.check_in(), stay.check_out());
         if restrictions == Restrictions::Apply && stay.check_in() >= first_sold {
             calendar.check_restrictions(Some(part.rate_plan), stay)?;
         }
@@ -131,7 +131,7 @@ pub(crate) fn hold_for(
     pick_up::hold(turn, &reservation, now);
     let mut availability = Vec::new();
     for (room_type, stay, rooms, inventory) in inventory {
-        let mut calendar = Calendar::of_turn(turn, room_type, stay.check_in(), stay.check_out());
+        let mut calendar = Calendar::in_turn(turn, room_type, stay.check_in(), stay.check_out());
         calendar.take(stay, i64::from(rooms));
         calendar.write(turn);
         calendar.notify_search(turn, reservation.hotel, stay);

@@ -65,7 +65,7 @@ pub(in crate::booking) fn watch(
 }
 
 /// The bookings of a hotel's surge, the oldest first.
-pub(crate) fn of_hotel(view: &View<'_>, hotel: HotelId, today: Date) -> Vec<ReservationId> {
+pub(crate) fn bookings(view: &View<'_>, hotel: HotelId, today: Date) -> Vec<ReservationId> {
     let Some(since) = view.get(&SURGES, &hotel) else { return Vec::new() };
     let after = (hotel, today, ReservationId(u128::MAX));
     let rows = view.scan_after(&UNPAID, &(hotel,), &after, false).filter(|(_, row)| belongs(row, since));

@@ -207,7 +207,7 @@ impl Revision<'_> {
             touched.push(plan.base[*index].number);
         }
         for number in &touched {
-            split::off(reservation, &[*number]);
+            split::separate_stays(reservation, &[*number]);
         }
         let reservation = &*reservation;
         let is_kept = |stay: &Stay| !is_cancelled && !touched.contains(&stay.number);
