@@ -31,7 +31,6 @@ const TAKEN_MAX: u32 = 1_000_000;
 
 pub(crate) fn put(turn: &mut Turn<'_>, request: PutBlock) -> Result<Block, Refusal> {
     let PutBlock { hotel, block, expect, mut details, new_company } = request;
-    access::require(turn.caller(), hotel, scope::DESK_WRITE)?;
     let before = block.map(|block| find(turn, hotel, block, expect)).transpose()?;
     let hotel = frame::hotel(turn, hotel)?;
     if let Some(company) = new_company {
@@ -138,7 +137,6 @@ fn release(turn: &mut Turn<'_>, request: &ReleaseBlock) -> Result<Block, Refusal
 }
 
 pub(crate) fn replace_link(turn: &mut Turn<'_>, request: &ReplaceBlockLink) -> Result<Block, Refusal> {
-    access::require(turn.caller(), request.hotel, scope::DESK_WRITE)?;
     let before = find(turn, request.hotel, request.block, request.expect)?;
     // No writes above this line, no refusals below it.
     let block = Block { version: before.version + 1, code: new_code(turn), ..before.clone() };

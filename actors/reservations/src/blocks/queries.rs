@@ -28,8 +28,7 @@ pub(crate) fn by_code(view: &View<'_>, hotel: HotelId, typed: &str) -> Option<Bl
 }
 
 #[group::handler]
-fn get(view: &View<'_>, caller: &Principal, request: &GetBlock) -> Result<Block, Refusal> {
-    access::require(caller, request.hotel, scope::RESERVATIONS_READ)?;
+fn get(view: &View<'_>, request: &GetBlock) -> Result<Block, Refusal> {
     find(view, request.hotel, request.block)
 }
 

@@ -8,6 +8,7 @@ use contracts::reservations::{
 };
 
 use crate::folio::Posting;
+use crate::folio::portal::missing_transfers;
 
 /// The name of the first invariant that does not hold. Each can rely on those before it.
 pub(crate) fn violated(reservation: &Reservation) -> Option<&'static str> {
@@ -112,7 +113,7 @@ fn the_folio_has_the_accepted_payments(reservation: &Reservation) -> bool {
 
 fn the_transfer_to_a_portal_follows_the_charges(reservation: &Reservation) -> bool {
     let is_delivered = reservation.external_amount(ExternalAmount::Collected).is_some();
-    reservation.missing_transfers().is_empty() && (is_delivered || reservation.folio.collected() == 0)
+    missing_transfers(&reservation).is_empty() && (is_delivered || reservation.folio.collected() == 0)
 }
 
 /// A reinstatement reads the lines that the cancellation has posted.

@@ -4,6 +4,7 @@ mod agreed_price;
 pub(crate) mod bank;
 pub(crate) mod cancel;
 pub(crate) mod change;
+mod compulsory_charges;
 pub(crate) mod consistency;
 pub(crate) mod dues;
 pub(crate) mod expire;

@@ -14,6 +14,7 @@ use protocol::Timestamp;
 
 use super::{author, bank, dues, end_pending_change, find, keys, lists, partner, register, sale, tax_change};
 use crate::events::{stays, versions};
+use crate::folio::portal::missing_transfers;
 use crate::folio::{Posting, refund, write_offs};
 use crate::rooms::assignment;
 use crate::{Turn, books, frame, guests};
@@ -57,7 +58,7 @@ pub(super) fn save_with(
 /// Taxes change the charges, a portal collects a part of those, a write-off covers the rest, and only then is a credit refunded.
 fn settle_folio(turn: &mut Turn<'_>, before: Option<&Reservation>, after: &mut Reservation, now: Timestamp) {
     tax_change::catch_up(turn, before, after, now);
-    if !after.missing_transfers().is_empty() {
+    if !missing_transfers(&after).is_empty() {
         Posting::at(turn, after, now).fit_transfer_to_portal(after);
     }
     if write_offs::must_shrink(after) {

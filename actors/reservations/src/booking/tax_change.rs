@@ -103,7 +103,6 @@ fn preview(
     caller: &Principal,
     PreviewTaxes { hotel, .. }: &PreviewTaxes,
 ) -> Result<TaxPreview, Refusal> {
-    access::require(caller, hotel.id, scope::HOTEL_WRITE)?;
     let today = queries::business_date(view, &queries::hotel(view, hotel.id)?.hotel);
     let posting = Posting::on(clock::now_in(view, hotel.id), today);
     let shown_max = if staff_may(caller, hotel.id, scope::RESERVATIONS_READ) { RETAXED_SHOWN } else { 0 };

@@ -4,15 +4,49 @@ use std::collections::BTreeMap;
 
 use contracts::channels::ChannelPayment;
 use contracts::reservations::{
-    FeeKind, FolioItem, FolioLine, PortalRecord, Reservation, Source, Status, Stay, StayStatus,
+    FeeKind, FolioItem, FolioLine, Payer, PortalRecord, Reservation, Source, Status, Stay, StayStatus,
 };
 
 use super::Posting;
 
+/// The most that can be transferred to the portal from each payer, in minor units.
+pub(crate) fn transfers_max(reservation: &Reservation) -> BTreeMap<Payer, i64> {
+    let mut covered = BTreeMap::from([(Payer::Booker, 0)]);
+    for (payer, _, amount) in reservation.covered_charges() {
+        *covered.entry(payer).or_default() += amount;
+    }
+    for (payer, amount) in &mut covered {
+        let unpaid = reservation.folio.sum_of(*payer, |item| {
+            (item.is_charge() && *item != FolioItem::Discount)
+                || matches!(item, FolioItem::PaidElsewhere | FolioItem::PaidAtChannel)
+        });
+        *amount = unpaid.min(*amount).max(0);
+    }
+    covered
+}
+
+/// The payers and the amounts of the [`FolioItem::Collected`] lines that the folio lacks. There are none once it is saved.
+pub(crate) fn missing_transfers(reservation: &Reservation) -> Vec<(Payer, i64)> {
+    let Some(record) = &reservation.origin.portal else { return Vec::new() };
+    let mut left = (record.money.collected - record.money.settled(&reservation.folio)).max(0);
+    let mut missing = BTreeMap::<Payer, i64>::new();
+    if left > 0 {
+        for (payer, max) in transfers_max(reservation) {
+            let amount = left.min(max);
+            left -= amount;
+            missing.insert(payer, -amount);
+        }
+    }
+    for line in reservation.folio.lines.iter().filter(|line| line.item == FolioItem::Collected) {
+        *missing.entry(line.payer).or_default() -= line.amount;
+    }
+    missing.into_iter().filter(|(_, amount)| *amount != 0).collect()
+}
+
 impl Posting {
     /// Raises or lowers the transfer to the portal, after a change of the charges or of the amount that it collects.
     pub fn fit_transfer_to_portal(self, reservation: &mut Reservation) {
-        for (payer, amount) in reservation.missing_transfers() {
+        for (payer, amount) in missing_transfers(reservation) {
             self.append_money(&mut reservation.folio, FolioItem::Collected, amount, payer);
         }
     }

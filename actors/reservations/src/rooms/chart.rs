@@ -23,14 +23,8 @@ use crate::records::{HotelRow, RESERVATIONS, ROOMS};
 /// The maximum number of open options that the tape chart and the search read, earliest deadline first.
 const OPTIONS_MAX: usize = 500;
 
-/// The hotel, if the caller may read its chart for these nights.
-pub(crate) fn open(
-    view: &View<'_>,
-    caller: &Principal,
-    id: HotelId,
-    nights: Nights,
-) -> Result<HotelRow, Refusal> {
-    access::require(caller, id, scope::RESERVATIONS_READ)?;
+/// The hotel, if its chart can show these nights.
+pub(crate) fn open(view: &View<'_>, id: HotelId, nights: Nights) -> Result<HotelRow, Refusal> {
     check_bounds(nights)?;
     if nights.to.0 - nights.from.0 >= CHART_NIGHTS_MAX {
         return Err(Refusal::Invalid(InvalidField::TooManyNights { max: CHART_NIGHTS_MAX.unsigned_abs() }));
@@ -39,18 +33,18 @@ pub(crate) fn open(
 }
 
 #[group::handler]
-fn get(view: &View<'_>, caller: &Principal, request: &GetTapeChart) -> Result<TapeChart, Refusal> {
+fn get(view: &View<'_>, request: &GetTapeChart) -> Result<TapeChart, Refusal> {
     let nights = request.nights;
-    let hotel = open(view, caller, request.hotel, nights)?.hotel;
+    let hotel = open(view, request.hotel, nights)?.hotel;
     let mut rows: Vec<_> = queries::rows(view, &hotel, nights.from, nights.to.plus_days(1)).collect();
     rows.extend(options(view, hotel.id, nights));
     Ok(chart(view, queries::statuses(view, &hotel), rows, nights))
 }
 
 #[group::handler]
-fn get_rows(view: &View<'_>, caller: &Principal, request: &GetChartRows) -> Result<TapeChart, Refusal> {
+fn get_rows(view: &View<'_>, request: &GetChartRows) -> Result<TapeChart, Refusal> {
     let nights = request.nights;
-    let hotel = open(view, caller, request.hotel, nights)?.hotel;
+    let hotel = open(view, request.hotel, nights)?.hotel;
     let today = business_date(view, &hotel);
     let until = nights.to.plus_days(1);
     let find = |id: &RoomId| view.get(&ROOMS, &(hotel.id, *id));

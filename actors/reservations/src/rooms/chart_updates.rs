@@ -20,9 +20,9 @@ use crate::inventory::calendar::Calendar;
 use crate::records::{ROOMS, short_hash};
 
 #[group::handler]
-fn get(view: &View<'_>, caller: &Principal, request: &GetChartChanges) -> Result<ChartChanges, Refusal> {
+fn get(view: &View<'_>, request: &GetChartChanges) -> Result<ChartChanges, Refusal> {
     let nights = request.nights;
-    let row = chart::open(view, caller, request.hotel, nights)?;
+    let row = chart::open(view, request.hotel, nights)?;
     let hotel = &row.hotel;
     let today = business_date(view, hotel);
     let last = view.get(&CHART_REVISIONS, &hotel.id).unwrap_or_default().number;

@@ -67,7 +67,7 @@ fn add(turn: &mut Turn<'_>, request: AddRooms) -> Result<Vec<Room>, Refusal> {
 #[group::handler]
 fn update(turn: &mut Turn<'_>, request: UpdateRoom) -> Result<Room, Refusal> {
     let UpdateRoom { hotel, room, expect, number, room_type } = request;
-    let (mut room, Signature { date: today, .. }) = open(turn, hotel, room, scope::HOTEL_WRITE, expect)?;
+    let (mut room, Signature { date: today, .. }) = open(turn, hotel, room, expect)?;
     let number = number.unwrap_or_else(|| room.number.clone());
     let room_type = room_type.unwrap_or(room.room_type);
     check(turn, hotel, Some(room.id), &number, room_type)?;
@@ -89,7 +89,7 @@ fn update(turn: &mut Turn<'_>, request: UpdateRoom) -> Result<Room, Refusal> {
 
 #[group::handler]
 fn remove(turn: &mut Turn<'_>, request: &RemoveRoom) -> Result<(), Refusal> {
-    let (mut room, signature) = open(turn, request.hotel, request.room, scope::HOTEL_WRITE, request.expect)?;
+    let (mut room, signature) = open(turn, request.hotel, request.room, request.expect)?;
     let stays = future_stays(turn, &room, signature.date)?;
     // No writes above this line, no refusals below it.
     vacate(turn, &mut room, &stays);
@@ -122,7 +122,7 @@ fn limit_to_numbered_rooms(
 
 #[group::handler]
 fn set_condition(turn: &mut Turn<'_>, request: &SetCondition) -> Result<Room, Refusal> {
-    let (room, condition_set) = open(turn, request.hotel, request.room, scope::ROOMS_WRITE, request.expect)?;
+    let (room, condition_set) = open(turn, request.hotel, request.room, request.expect)?;
     let room = Room { version: room.version + 1, condition: request.condition, condition_set, ..room };
     save(turn, &room);
     Ok(room)
@@ -130,7 +130,7 @@ fn set_condition(turn: &mut Turn<'_>, request: &SetCondition) -> Result<Room, Re
 
 #[group::handler]
 fn replace_feed_key(turn: &mut Turn<'_>, request: &ReplaceFeedKey) -> Result<Room, Refusal> {
-    let mut room = find(turn, request.hotel, request.room, scope::FEEDS_WRITE)?;
+    let mut room = find(turn, request.hotel, request.room)?;
     room.feed_keys_replaced += 1;
     save(turn, &room);
     Ok(room)

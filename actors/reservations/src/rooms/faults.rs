@@ -12,7 +12,7 @@ use crate::frame::access;
 #[group::handler]
 fn report(turn: &mut Turn<'_>, request: ReportFault) -> Result<(), Refusal> {
     let ReportFault { hotel, room, description } = request;
-    let mut room = find(turn, hotel, room, scope::ROOMS_WRITE)?;
+    let mut room = find(turn, hotel, room)?;
     check_reason(&description)?;
     if room.faults.iter().any(|fault| fault.description == description) {
         return Ok(());
@@ -27,7 +27,7 @@ fn report(turn: &mut Turn<'_>, request: ReportFault) -> Result<(), Refusal> {
 
 #[group::handler]
 fn close(turn: &mut Turn<'_>, request: &CloseFault) -> Result<(), Refusal> {
-    let mut room = find(turn, request.hotel, request.room, scope::ROOMS_WRITE)?;
+    let mut room = find(turn, request.hotel, request.room)?;
     let Some(index) = room.faults.iter().position(|fault| fault.description == request.description) else {
         return Ok(());
     };

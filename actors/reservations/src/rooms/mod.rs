@@ -28,9 +28,7 @@ use crate::records::ROOMS;
 use crate::rooms::trees::TAKEN_NIGHTS;
 use crate::{Turn, events, frame};
 
-/// The room, if the caller has the scope at its hotel.
-pub(crate) fn find(turn: &Turn<'_>, hotel: HotelId, room: RoomId, scope: &str) -> Result<Room, Refusal> {
-    access::require(turn.caller(), hotel, scope)?;
+pub(crate) fn find(turn: &Turn<'_>, hotel: HotelId, room: RoomId) -> Result<Room, Refusal> {
     turn.get(&ROOMS, &(hotel, room)).ok_or(Refusal::NoSuchRoom)
 }
 
@@ -39,10 +37,9 @@ fn open(
     turn: &Turn<'_>,
     hotel: HotelId,
     room: RoomId,
-    scope: &str,
     expect: Option<u32>,
 ) -> Result<(Room, Signature), Refusal> {
-    let room = find(turn, hotel, room, scope)?;
+    let room = find(turn, hotel, room)?;
     access::require_version(room.version, expect)?;
     Ok((room, signature(turn, hotel)?))
 }

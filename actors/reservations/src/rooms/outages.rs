@@ -27,7 +27,7 @@ const OUTAGES_MAX: usize = 100;
 #[group::handler]
 fn add(turn: &mut Turn<'_>, request: AddOutage) -> Result<Room, Refusal> {
     let AddOutage { hotel, room, nights, reason, expect } = request;
-    let (mut room, signature) = open(turn, hotel, room, scope::DESK_WRITE, expect)?;
+    let (mut room, signature) = open(turn, hotel, room, expect)?;
     let Signature { at: now, date: today, .. } = signature;
     check_bounds(nights)?;
     check_reason(&reason)?;
@@ -96,7 +96,7 @@ fn displaced_stays(turn: &Turn<'_>, room: &Room, nights: Nights) -> Result<Vec<R
 
 #[group::handler]
 fn end(turn: &mut Turn<'_>, request: &EndOutage) -> Result<Room, Refusal> {
-    let (mut room, signature) = open(turn, request.hotel, request.room, scope::DESK_WRITE, request.expect)?;
+    let (mut room, signature) = open(turn, request.hotel, request.room, request.expect)?;
     let today = signature.date;
     let is_open = |outage: &Outage| outage.nights.from == request.from && outage.nights.to >= today;
     // It has ended already.

@@ -5,6 +5,7 @@ use group::Migration;
 use crate::books::losses::Losses;
 use crate::books::state::LOSSES;
 use crate::folio::Posting;
+use crate::folio::portal::missing_transfers;
 use crate::records::RESERVATIONS;
 
 pub(crate) const ALL: &[Migration] = &[
@@ -22,7 +23,7 @@ pub(crate) const ALL: &[Migration] = &[
             if let Some(last) = reservation.folio.lines.iter().rfind(|line| line.item.is_discount()) {
                 let before = reservation.totals_by_payer();
                 let posting = Posting::on(reservation.updated_at, last.date);
-                if !reservation.missing_transfers().is_empty() {
+                if !missing_transfers(&reservation).is_empty() {
                     posting.fit_transfer_to_portal(&mut reservation);
                     posting.withhold_overpayment(&mut reservation, &before);
                 }

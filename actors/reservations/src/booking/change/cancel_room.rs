@@ -9,6 +9,7 @@ use protocol::Principal;
 
 use super::{change_hold, kept_nights, pending, take_effect, terms};
 use crate::booking::cancel::{cancelled_by, fee_within};
+use crate::booking::compulsory_charges;
 use crate::booking::dues::credit::within_rights;
 use crate::booking::sale::unpaid;
 use crate::booking::save;
@@ -105,7 +106,7 @@ fn terms(
     }
     (quote.nights_over, quote.expires_at) =
         (kept_nights::count_over(reservation, quote.stay, today), now.plus_secs(OFFER_SECS));
-    quote = quote.with_charges_of(reservation, hotel);
+    quote = compulsory_charges::add_to_change(quote, reservation, hotel);
     quote.change_extras(&old, &hotel.extras, None).map_err(Refusal::Invalid)?;
     let change = match (status, by) {
         (Status::Held, _) if request.penalty.is_some_and(|fee| fee.amount != 0) => {

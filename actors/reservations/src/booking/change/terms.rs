@@ -15,6 +15,7 @@ use protocol::{Principal, Timestamp};
 use super::dates::contains;
 use super::{discounted, fees, kept_nights};
 use crate::booking::cancel::{cancelled_by, fee_within};
+use crate::booking::compulsory_charges;
 use crate::booking::sale::hold::check_quote;
 use crate::folio::Posting;
 use crate::frame::access;
@@ -44,7 +45,7 @@ pub(crate) fn terms(
     let by_hotel = keep_price || cancelled_by(caller, reservation, penalty)? == CancelledBy::Hotel;
     let old = &reservation.as_quote();
     match_parts(&mut quote, reservation, old)?;
-    if !quote.has_charges_for(reservation) {
+    if !compulsory_charges::fit_stays(quote, reservation) {
         return Err(Refusal::OfferExpired);
     }
     if is_same(old, &quote) {

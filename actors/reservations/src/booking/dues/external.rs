@@ -8,6 +8,7 @@ use contracts::reservations::{
 use domain::{Hotel, Money};
 
 use crate::booking::{author, record, save};
+use crate::folio::portal::transfers_max;
 use crate::folio::{Posting, portal};
 use crate::frame::money_log::{audit, portal_amounts};
 use crate::hotel::limits::AMOUNT_MAX;
@@ -41,7 +42,7 @@ pub(super) fn correct(
     match kind {
         ExternalAmount::Fee => {
             portal::set_fee(posting, &mut reservation, amount);
-            let covered = collected_with(reservation.transfers_max().values().sum());
+            let covered = collected_with(transfers_max(&reservation).values().sum());
             if portal_record.as_ref().is_some_and(|record| record.payment == ChannelPayment::AtChannel) {
                 money.collected = collected_with(before.folio.collected() + difference);
             }
@@ -97,7 +98,7 @@ fn check_range(
     let kept = folio.paid_elsewhere() - folio.collected();
     let (min, max) = match kind {
         ExternalAmount::Fee | ExternalAmount::Commission => (0, AMOUNT_MAX),
-        ExternalAmount::Collected => (0, reservation.transfers_max().values().sum()),
+        ExternalAmount::Collected => (0, transfers_max(&reservation).values().sum()),
         ExternalAmount::PaidBefore | ExternalAmount::Paid => ((present - kept).max(0), AMOUNT_MAX),
         ExternalAmount::PaidBackInCash | ExternalAmount::PaidBackByTransfer => {
             (0, present + (kept + reservation.portal_goodwill()).min(reservation.booker_totals().credit))

@@ -81,7 +81,7 @@ fn open_stay(
     room: RoomId,
     first_night: Date,
 ) -> Result<(Hotel, Reservation, u16, Posting), Refusal> {
-    let room = rooms::find(turn, hotel, room, scope::ROOMS_WRITE)?;
+    let room = rooms::find(turn, hotel, room)?;
     let Signature { at: now, date: today, .. } = rooms::signature(turn, hotel)?;
     let rows = stays_in(turn, &room, today.plus_days(-PAST_DAYS), today.plus_days(1));
     let row = rows.into_iter().find(|row| row.1.from == first_night && is_chargeable(row, today));

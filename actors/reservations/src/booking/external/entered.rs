@@ -15,6 +15,7 @@ use super::{Recorder, find_by_key};
 use crate::booking::indexes::BY_EXTERNAL_ID;
 use crate::booking::{record, require_guest, require_status, save};
 use crate::folio::Posting;
+use crate::folio::portal::transfers_max;
 use crate::frame::{access, money_log};
 use crate::hotel::limits::AMOUNT_MAX;
 use crate::{Turn, companies, frame};
@@ -34,7 +35,7 @@ fn set_portal(turn: &mut Turn<'_>, request: &SetPortal) -> Result<Reservation, R
         Some(entry) => {
             // A stay from a feed may have no price yet.
             let price = Some(before.booked_total()).filter(|price| *price > 0).unwrap_or(AMOUNT_MAX);
-            check(turn, &hotel, entry, Some(&before), reservation.transfers_max().values().sum(), price)?;
+            check(turn, &hotel, entry, Some(&before), transfers_max(&reservation).values().sum(), price)?;
         }
         None if before.origin.source == Source::FrontDesk => return Ok(before),
         None if !before.may_remove_portal() => return Err(Refusal::Invalid(InvalidField::PortalRequired)),
@@ -164,7 +165,7 @@ fn enter(
         portal.money.commission = commission.amount;
     }
     if let Some(amount) = changed(entry.collected, reservation.folio.collected()) {
-        let is_all = amount > 0 && amount == reservation.transfers_max().values().sum::<i64>();
+        let is_all = amount > 0 && amount == transfers_max(&reservation).values().sum::<i64>();
         portal.payment = if is_all { ChannelPayment::AtChannel } else { ChannelPayment::AtHotel };
         portal.money.collected =
             if amount > 0 { amount + portal.money.settled(&reservation.folio) } else { 0 };

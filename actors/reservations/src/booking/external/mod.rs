@@ -31,6 +31,7 @@ use super::{author, find, record, save};
 use crate::booking::indexes::{BY_EXTERNAL_ID, BY_NUMBER};
 use crate::folio::Posting;
 use crate::folio::portal::keep_fee;
+use crate::folio::portal::transfers_max;
 use crate::frame::{access, clock, zone};
 use crate::inventory::room_nights;
 use crate::inventory::room_nights::Rooms;
@@ -349,7 +350,7 @@ impl<'a> Recorder<'a> {
             posting.charge(&mut reservation.folio, charge.clone(), by);
         }
         if paid > 0 && matches!(external.source, Source::Channel { .. }) {
-            let covered: i64 = reservation.transfers_max().values().sum();
+            let covered: i64 = transfers_max(&reservation).values().sum();
             let payment = if paid < covered { ChannelPayment::AtHotel } else { ChannelPayment::AtChannel };
             let money = PortalMoney { stated: paid, collected: paid, ..PortalMoney::default() };
             reservation.origin.portal =

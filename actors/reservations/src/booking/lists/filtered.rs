@@ -18,14 +18,9 @@ use crate::hotel::queries::hotel;
 use crate::records::reservation_page;
 
 #[group::handler]
-fn list(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListHotelReservations,
-) -> Result<ReservationPage, Refusal> {
+fn list(view: &View<'_>, request: &ListHotelReservations) -> Result<ReservationPage, Refusal> {
     let own = request.hotel;
     let filter = &request.filter;
-    access::require(caller, own, scope::RESERVATIONS_READ)?;
     let zone = zone::named(&hotel(view, own)?.hotel.time_zone);
     let source = filter.source.as_deref().map(Sublist::Source);
     // Usually the shortest comes first.

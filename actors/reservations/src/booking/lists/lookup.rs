@@ -46,10 +46,9 @@ type Row = (HotelId, u8, String, GuestId);
 struct Word(Vec<Term>);
 
 #[group::handler]
-fn list_guests(view: &View<'_>, caller: &Principal, request: &ListGuests) -> Result<GuestPage, Refusal> {
+fn list_guests(view: &View<'_>, request: &ListGuests) -> Result<GuestPage, Refusal> {
     let own = request.hotel;
     let text = request.text.trim();
-    access::require(caller, own, scope::RESERVATIONS_READ)?;
     let today = business_date(view, &hotel(view, own)?.hotel);
     let at = request.after.as_ref().filter(|at| at.kind == NAMED);
     let start = at.map_or("", |at| at.term.as_str());

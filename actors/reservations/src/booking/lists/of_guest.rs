@@ -19,12 +19,7 @@ use crate::records::reservation_page;
 const COMING_MAX: usize = 3;
 
 #[group::handler]
-fn get_guest(
-    view: &View<'_>,
-    caller: &Principal,
-    GetGuest { hotel, guest: id }: GetGuest,
-) -> Result<GuestRecord, Refusal> {
-    access::require(caller, hotel, scope::RESERVATIONS_READ)?;
+fn get_guest(view: &View<'_>, GetGuest { hotel, guest: id }: GetGuest) -> Result<GuestRecord, Refusal> {
     let id = view.get(&MERGED_GUESTS, &(hotel, id)).unwrap_or(id);
     view.get(&GUESTS, &(hotel, id)).ok_or(Refusal::NoSuchGuest)
 }

@@ -16,6 +16,7 @@ use group::View;
 use protocol::Principal;
 
 use self::sale::{Own, Sale, Shop};
+use crate::booking::compulsory_charges;
 use crate::folio::split;
 use crate::frame::{access, clock, zone};
 use crate::inventory::booking_window::BookingWindow;
@@ -81,7 +82,7 @@ pub(crate) fn get_offers(
         let chosen = request.extras.as_deref();
         quote.changed_room = request.changed_room.filter(|_| request.change_of.is_some());
         if let Some(reservation) = &reservation {
-            *quote = quote.clone().with_charges_of(reservation, hotel);
+            *quote = compulsory_charges::add_to_change(quote.clone(), reservation, hotel);
         }
         match &booked {
             Some(booked) => quote.change_extras(booked, &hotel.extras, chosen),

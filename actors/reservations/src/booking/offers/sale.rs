@@ -18,6 +18,7 @@ use super::discounts::Discounts;
 use super::nightly::StayToPrice;
 use crate::booking::cancel::cancelled_by;
 use crate::booking::change::{dates, kept_nights, terms};
+use crate::booking::compulsory_charges;
 use crate::booking::quotes;
 use crate::booking::sale::deposit;
 use crate::frame::zone;
@@ -272,7 +273,7 @@ impl<'a> Sale<'a> {
             pick_up.mark(&mut quote);
         }
         let Some(Own { booked, by_guest, .. }) = self.own else {
-            return Some(quote.with_compulsory_charges(self.shop.hotel));
+            return Some(compulsory_charges::add_to_new(quote, self.shop.hotel));
         };
         quote.part_number = booked.parts[0].number;
         terms::keep_terms(&mut quote, booked, !by_guest, self.shop.now);

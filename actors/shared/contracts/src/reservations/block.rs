@@ -222,7 +222,7 @@ pub fn block_code(typed: &str) -> Option<String> {
 /// Creates or changes a block. Refused if too few rooms are available on any night, or if the block would
 /// have fewer rooms than are already picked up.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Block, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE))]
+#[request(reply = Block, at = self.hotel, access = crate::any_of!(DESK_WRITE))]
 pub struct PutBlock {
     pub hotel: HotelId,
     /// `None` creates one.
@@ -247,7 +247,7 @@ pub struct ReleaseBlock {
 
 /// Gives a block a new code, and so a new link. The old one stops working, also in offers. Reservations and holds stay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Block, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE))]
+#[request(reply = Block, at = self.hotel, access = crate::any_of!(DESK_WRITE))]
 pub struct ReplaceBlockLink {
     pub hotel: HotelId,
     pub block: BlockId,
@@ -275,7 +275,7 @@ pub struct BlockExposure {
 
 /// Reads a block.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Block, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
+#[request(reply = Block, at = self.hotel, access = crate::any_of!(RESERVATIONS_READ))]
 pub struct GetBlock {
     pub hotel: HotelId,
     pub block: BlockId,

@@ -2,7 +2,7 @@
 
 use domain::{BlockId, CompanyId, Date, HotelId};
 use input::{Code, Faults, Input, Text};
-use protocol::{Request, Route, Timestamp};
+use protocol::{Request, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{EXTERNAL_ID_CHARS_MAX, Position, ReservationPage, Status};
@@ -13,7 +13,7 @@ pub const LISTED_MAX: u32 = 500;
 /// Reads one page of a hotel's reservations that were ever confirmed, by check-in date or, with
 /// [`DateType::Booking`], by creation time.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = ReservationPage, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ), heavy)]
+#[request(reply = ReservationPage, at = self.hotel, access = crate::any_of!(RESERVATIONS_READ), heavy)]
 pub struct ListHotelReservations {
     pub hotel: HotelId,
     pub filter: BookingFilter,

@@ -43,7 +43,7 @@ impl Quote {
     /// Additional items and nights have the current price. For example, if two breakfasts a night were booked
     /// at 10 and now cost 12, a third costs 12, and so do all breakfasts on an added night.
     ///
-    /// The offer [already has](Self::with_charges_of) the extras that are tied to its stays. They are kept
+    /// The offer already has the extras that are tied to its stays. They are kept
     /// unless a different quantity is chosen, which replaces them for the whole booking.
     ///
     /// # Errors

@@ -158,7 +158,7 @@ pub struct DismissFeedTasks {
 
 /// Gives a room's own feed a new secret address.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Room, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(FEEDS_WRITE))]
+#[request(reply = Room, at = self.hotel, access = crate::any_of!(FEEDS_WRITE))]
 pub struct ReplaceFeedKey {
     pub hotel: HotelId,
     pub room: RoomId,

@@ -242,7 +242,7 @@ pub struct MergeGuests {
 
 /// Reads a guest, also by the id of a record that was merged into theirs.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = GuestRecord, route = Route::Slot(self.hotel.slot()), access = READERS)]
+#[request(reply = GuestRecord, at = self.hotel, access = READERS)]
 pub struct GetGuest {
     pub hotel: HotelId,
     pub guest: GuestId,
@@ -263,7 +263,7 @@ pub struct ListGuestReservations {
 /// Searches for guests, or lists all by name. Matches on a booking number, a reference or an occupied room
 /// come first, then matches on the name, then all others.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, derive_more::Debug)]
-#[request(reply = GuestPage, route = Route::Slot(self.hotel.slot()), access = READERS, heavy)]
+#[request(reply = GuestPage, at = self.hotel, access = READERS, heavy)]
 // Personal data is never logged.
 #[debug("ListGuests")]
 pub struct ListGuests {

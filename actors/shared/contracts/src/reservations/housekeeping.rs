@@ -2,7 +2,7 @@
 
 use domain::{Date, ExtraId, HotelId, RoomId};
 use input::{Input, Text};
-use protocol::{Request, Route};
+use protocol::Request;
 use serde::{Deserialize, Serialize};
 
 use super::{REASON_CHARS_MAX, Signature};
@@ -31,7 +31,7 @@ pub struct FaultInput {
 
 /// Reports a fault to the front desk. Repeating it changes nothing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = crate::any_of!(ROOMS_WRITE))]
+#[request(reply = (), at = self.hotel, access = crate::any_of!(ROOMS_WRITE))]
 pub struct ReportFault {
     pub hotel: HotelId,
     pub room: RoomId,
@@ -40,7 +40,7 @@ pub struct ReportFault {
 
 /// Deletes a fault: the front desk any, and others their own. Repeating it changes nothing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = crate::any_of!(ROOMS_WRITE))]
+#[request(reply = (), at = self.hotel, access = crate::any_of!(ROOMS_WRITE))]
 pub struct CloseFault {
     pub hotel: HotelId,
     pub room: RoomId,
@@ -77,7 +77,7 @@ pub struct MinibarLine {
 
 /// Posts [articles](domain::Hotel::minibar_articles) at their listed prices, all or none.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = crate::any_of!(ROOMS_WRITE))]
+#[request(reply = (), at = self.hotel, access = crate::any_of!(ROOMS_WRITE))]
 pub struct PostMinibar {
     pub hotel: HotelId,
     pub room: RoomId,
@@ -89,7 +89,7 @@ pub struct PostMinibar {
 
 /// Reverses an article that the caller has posted today, unless it is paid or invoiced.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = crate::any_of!(ROOMS_WRITE))]
+#[request(reply = (), at = self.hotel, access = crate::any_of!(ROOMS_WRITE))]
 pub struct UndoMinibar {
     pub hotel: HotelId,
     pub room: RoomId,

@@ -8,8 +8,6 @@
 //! For example, a portal collects 300 for three nights, and the guest leaves after one. The transfer falls to 100, and a task asks what
 //! the portal will pay. If it keeps 150, staff enters a fee of 50, and the transfer rises to 150.
 
-use std::collections::BTreeMap;
-
 use domain::{CompanyId, Date};
 use serde::{Deserialize, Serialize};
 
@@ -183,40 +181,6 @@ impl Reservation {
             .filter(|part| !self.is_for_added_room(part))
             .map(|part| (part.payer, part.date, part.amount))
             .collect()
-    }
-
-    /// The most that can be transferred to the portal from each payer, in minor units.
-    pub fn transfers_max(&self) -> BTreeMap<Payer, i64> {
-        let mut covered = BTreeMap::from([(Payer::Booker, 0)]);
-        for (payer, _, amount) in self.covered_charges() {
-            *covered.entry(payer).or_default() += amount;
-        }
-        for (payer, amount) in &mut covered {
-            let unpaid = self.folio.sum_of(*payer, |item| {
-                (item.is_charge() && *item != FolioItem::Discount)
-                    || matches!(item, FolioItem::PaidElsewhere | FolioItem::PaidAtChannel)
-            });
-            *amount = unpaid.min(*amount).max(0);
-        }
-        covered
-    }
-
-    /// The payers and the amounts of the [`FolioItem::Collected`] lines that the folio lacks. There are none once it is saved.
-    pub fn missing_transfers(&self) -> Vec<(Payer, i64)> {
-        let Some(record) = &self.origin.portal else { return Vec::new() };
-        let mut left = (record.money.collected - record.money.settled(&self.folio)).max(0);
-        let mut missing = BTreeMap::<Payer, i64>::new();
-        if left > 0 {
-            for (payer, max) in self.transfers_max() {
-                let amount = left.min(max);
-                left -= amount;
-                missing.insert(payer, -amount);
-            }
-        }
-        for line in self.folio.lines.iter().filter(|line| line.item == FolioItem::Collected) {
-            *missing.entry(line.payer).or_default() -= line.amount;
-        }
-        missing.into_iter().filter(|(_, amount)| *amount != 0).collect()
     }
 
     /// Whether staff has to find out what the portal will pay: it collects more than the charges, or has stated no fee.

@@ -199,7 +199,7 @@ pub struct AddRooms {
 /// Renames a room or corrects its type. Changing the type is like [removing](RemoveRoom) the room and adding
 /// it again.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Room, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(HOTEL_WRITE))]
+#[request(reply = Room, at = self.hotel, access = crate::any_of!(HOTEL_WRITE))]
 pub struct UpdateRoom {
     pub hotel: HotelId,
     pub room: RoomId,
@@ -212,7 +212,7 @@ pub struct UpdateRoom {
 /// Removes a room, and reassigns its stays. Refused if it is occupied, or if staff have assigned it to a
 /// current or future stay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = (), route = Route::Slot(self.hotel.slot()), access = crate::any_of!(HOTEL_WRITE))]
+#[request(reply = (), at = self.hotel, access = crate::any_of!(HOTEL_WRITE))]
 pub struct RemoveRoom {
     pub hotel: HotelId,
     pub room: RoomId,
@@ -222,7 +222,7 @@ pub struct RemoveRoom {
 
 /// Housekeeping: marks a room as dirty, clean or inspected.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Room, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(ROOMS_WRITE))]
+#[request(reply = Room, at = self.hotel, access = crate::any_of!(ROOMS_WRITE))]
 pub struct SetCondition {
     pub hotel: HotelId,
     pub room: RoomId,
@@ -234,7 +234,7 @@ pub struct SetCondition {
 /// Puts a room out of order, and reassigns its stays. A sold-out night becomes overbooked. Refused if guests are in
 /// the room or were promised it, unless its type is full on one of those nights.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Room, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE))]
+#[request(reply = Room, at = self.hotel, access = crate::any_of!(DESK_WRITE))]
 pub struct AddOutage {
     pub hotel: HotelId,
     pub room: RoomId,
@@ -246,7 +246,7 @@ pub struct AddOutage {
 
 /// Returns a room to service. Past nights remain out of order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Room, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(DESK_WRITE))]
+#[request(reply = Room, at = self.hotel, access = crate::any_of!(DESK_WRITE))]
 pub struct EndOutage {
     pub hotel: HotelId,
     pub room: RoomId,

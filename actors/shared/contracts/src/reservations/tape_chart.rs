@@ -11,7 +11,7 @@ pub const CHART_NIGHTS_MAX: i32 = 62;
 
 /// Reads the rooms of a hotel with their stays.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = TapeChart, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ), heavy)]
+#[request(reply = TapeChart, at = self.hotel, access = crate::any_of!(RESERVATIONS_READ), heavy)]
 pub struct GetTapeChart {
     pub hotel: HotelId,
     pub nights: Nights,
@@ -19,7 +19,7 @@ pub struct GetTapeChart {
 
 /// As [`GetTapeChart`], but reads only some rows of the chart.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = TapeChart, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ), heavy)]
+#[request(reply = TapeChart, at = self.hotel, access = crate::any_of!(RESERVATIONS_READ), heavy)]
 pub struct GetChartRows {
     pub hotel: HotelId,
     pub nights: Nights,
@@ -69,7 +69,7 @@ pub struct Bar {
 
 /// Reads which rows of a tape chart have changed. Read the rows afterwards, so that they are at least as new as the revision.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = ChartChanges, route = Route::Slot(self.hotel.slot()), access = crate::any_of!(RESERVATIONS_READ))]
+#[request(reply = ChartChanges, at = self.hotel, access = crate::any_of!(RESERVATIONS_READ))]
 pub struct GetChartChanges {
     pub hotel: HotelId,
     pub nights: Nights,

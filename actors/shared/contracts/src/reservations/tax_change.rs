@@ -1,7 +1,7 @@
 //! Changes of a hotel's taxes. Saving them gives the open nights and extras of its reservations the new rates, in batches.
 
 use domain::{Date, Hotel, HotelId, ReservationId};
-use protocol::{Request, Route};
+use protocol::Request;
 use serde::{Deserialize, Serialize};
 
 /// The most reservations that a [`TaxPreview`] lists.
@@ -11,7 +11,7 @@ pub const RETAXED_SHOWN: usize = 50;
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(
     reply = TaxPreview,
-    route = Route::Slot(self.hotel.id.slot()),
+    at = self.hotel.id,
     access = crate::any_of!(HOTEL_WRITE), heavy)]
 pub struct PreviewTaxes {
     pub hotel: Box<Hotel>,

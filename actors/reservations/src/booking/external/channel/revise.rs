@@ -11,6 +11,7 @@ use super::conversion::{Part, Price};
 use super::merge::Plan;
 use super::{Revision, base};
 use crate::booking::change::{kept_nights, pending, terms};
+use crate::booking::compulsory_charges;
 use crate::booking::dues::collect;
 use crate::booking::indexes::BY_EXTERNAL_ID;
 use crate::booking::{external, retax};
@@ -247,7 +248,7 @@ impl Revision<'_> {
         // Only rooms added by the front desk remain. Extras are adjusted as when the front desk cancels a
         // room.
         quote.nights_over = kept_nights::count_over(reservation, quote.stay, today);
-        let mut quote = quote.with_charges_of(reservation, hotel);
+        let mut quote = compulsory_charges::add_to_change(quote, reservation, hotel);
         quote.change_extras(&reservation.as_quote(), &hotel.extras, None)?;
         Ok(Some(quote))
     }
