@@ -67,15 +67,15 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
 
 async fn list(source: &OpenSource, json: bool) -> anyhow::Result<()> {
     let target = source.target()?.context("this is an archive: name a folder, or s3://BUCKET/PREFIX")?;
-    let found = target.catalogue().await.with_context(|| format!("listing {}", target.address))?;
-    let latest = found.plan(None).map(|plan| plan.point());
+    let backups = target.catalogue().await.with_context(|| format!("listing {}", target.address))?;
+    let latest = backups.plan(None).map(|plan| plan.point());
     let damaged: Vec<_> =
-        found.damaged.iter().map(|(object, why)| format!("{} is damaged ({why})", object.name())).collect();
-    let superseded = found.superseded();
+        backups.damaged.iter().map(|(object, why)| format!("{} is damaged ({why})", object.name())).collect();
+    let superseded = backups.superseded();
     if json {
         let ends: Vec<_> = superseded.iter().map(|(plan, _)| catalogue::id(plan.point())).collect();
         let fulls: Vec<_> =
-            found.fulls().map(|full| json!({"id": catalogue::id(full.at), "bytes": full.bytes})).collect();
+            backups.fulls().map(|full| json!({"id": catalogue::id(full.at), "bytes": full.bytes})).collect();
         return output::print_json(
             &json!({"full": fulls, "latest_point": latest.map(catalogue::id), "superseded": ends, "damaged": damaged}),
         );
@@ -89,7 +89,7 @@ async fn list(source: &OpenSource, json: bool) -> anyhow::Result<()> {
             format!("{:.1} MB", full.bytes as f64 / 1e6),
         ]
     };
-    output::print_table(&["id", "full backup of", "size"], found.fulls().map(row).collect())?;
+    output::print_table(&["id", "full backup of", "size"], backups.fulls().map(row).collect())?;
     println!(
         "With the changes since, they reach {}. Only names and sizes were checked: `auberge backup verify` reads them.",
         catalogue::readable(latest)

@@ -41,7 +41,7 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let Arguments { json, target } = arguments;
     let installation = target.installation(None);
     let is_running = target.is_remote() || admin_client::running_node(&installation).is_some();
-    let mut found = if is_running {
+    let mut outcome = if is_running {
         check_server(&target).await?
     } else {
         installation.store()?;
@@ -49,11 +49,11 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         tokio::task::block_in_place(|| check_stopped(&installation))?
     };
     if !target.is_remote() {
-        found
+        outcome
             .violations
             .extend(installation.nodes().iter().filter_map(|node| server::key_copy::problem(node)));
     }
-    let reported = report(&found, json);
+    let reported = report(&outcome, json);
     if reported.is_err() {
         let remedies = match is_running {
             true => remedies_of_server(&target).await.unwrap_or_default(),
@@ -77,25 +77,25 @@ fn remedies_of_stopped(installation: &Installation) -> Vec<String> {
 }
 
 /// Prints the result of a check. Fails like the command.
-pub(super) fn report(found: &CheckResult, json: bool) -> anyhow::Result<()> {
-    let summary = summary(found);
+pub(super) fn report(outcome: &CheckResult, json: bool) -> anyhow::Result<()> {
+    let summary = summary(outcome);
     if json {
-        output::print_json(found)?;
+        output::print_json(outcome)?;
     } else {
-        for violation in &found.violations {
+        for violation in &outcome.violations {
             println!("{violation}");
         }
-        for what in &found.not_checked {
+        for what in &outcome.not_checked {
             println!("not checked: {what}");
         }
         println!("{summary}");
     }
-    verdict(found)
+    verdict(outcome)
 }
 
 /// Fails if an invariant is violated, or not everything was checked.
-pub(super) fn verdict(found: &CheckResult) -> anyhow::Result<()> {
-    match (found.violations.len(), found.not_checked.len()) {
+pub(super) fn verdict(outcome: &CheckResult) -> anyhow::Result<()> {
+    match (outcome.violations.len(), outcome.not_checked.len()) {
         (0, 0) => Ok(()),
         (0, _) => Err(Incomplete("not everything could be checked".to_owned()).into()),
         (1, _) => bail!("1 invariant violated"),
@@ -104,10 +104,10 @@ pub(super) fn verdict(found: &CheckResult) -> anyhow::Result<()> {
 }
 
 /// `9 groups with 27 replicas and 120543 rows checked in 3.2 s, no invariant violated`.
-fn summary(found: &CheckResult) -> String {
-    let CheckResult { groups, groups_total, replicas, rows, seconds, .. } = found;
+fn summary(outcome: &CheckResult) -> String {
+    let CheckResult { groups, groups_total, replicas, rows, seconds, .. } = outcome;
     let of_total = if groups < groups_total { format!(" of {groups_total}") } else { String::new() };
-    let result = match found.violations.len() {
+    let result = match outcome.violations.len() {
         0 => ", no invariant violated",
         _ => "",
     };
@@ -122,19 +122,19 @@ async fn check_server(target: &Target) -> anyhow::Result<CheckResult> {
     let progress = admin_client::progress::spinner("checking");
     let mut path = "/v1/cluster/check".to_owned();
     loop {
-        let found: CheckResult = server.post_idempotent(&path, &json!({})).await?;
-        let Some(id) = &found.next_id else {
+        let outcome: CheckResult = server.post_idempotent(&path, &json!({})).await?;
+        let Some(id) = &outcome.next_id else {
             progress.finish_and_clear();
-            return Ok(found);
+            return Ok(outcome);
         };
         path = format!("/v1/cluster/check?id={id}");
-        progress.set_message(in_progress(&found));
+        progress.set_message(in_progress(&outcome));
     }
 }
 
 /// `checking reservations/0: 3 of 9 groups done, 120543 rows read`.
-fn in_progress(found: &CheckResult) -> String {
-    let CheckResult { groups, groups_total, rows, checking, .. } = found;
+fn in_progress(outcome: &CheckResult) -> String {
+    let CheckResult { groups, groups_total, rows, checking, .. } = outcome;
     let group = checking.as_deref().unwrap_or_default();
     format!("checking {group}: {groups} of {groups_total} groups done, {rows} rows read")
 }
@@ -149,15 +149,15 @@ fn check_stopped(installation: &Installation) -> anyhow::Result<CheckResult> {
             all.not_checked.push(format!("{node}: it has no replica, which is usual for a new node"));
             continue;
         }
-        let found = check_store(&data, Some(&scratch))?;
+        let outcome = check_store(&data, Some(&scratch))?;
         let of_node = |line: String| if node.is_empty() { line } else { format!("{node}: {line}") };
-        all.violations.extend(found.violations.into_iter().map(of_node));
-        all.not_checked.extend(found.not_checked.into_iter().map(of_node));
-        all.groups = all.groups.max(found.groups);
-        all.groups_total = all.groups_total.max(found.groups_total);
-        all.rows = all.rows.max(found.rows);
-        all.replicas += found.replicas;
-        all.seconds += found.seconds;
+        all.violations.extend(outcome.violations.into_iter().map(of_node));
+        all.not_checked.extend(outcome.not_checked.into_iter().map(of_node));
+        all.groups = all.groups.max(outcome.groups);
+        all.groups_total = all.groups_total.max(outcome.groups_total);
+        all.rows = all.rows.max(outcome.rows);
+        all.replicas += outcome.replicas;
+        all.seconds += outcome.seconds;
     }
     Ok(all)
 }
@@ -188,7 +188,7 @@ fn check_store(data: &Path, scratch: Option<&Scratch>) -> anyhow::Result<CheckRe
     }
     let _lock = store::lock_for_reading(data).map_err(|fault| anyhow::anyhow!("{fault}"))?;
     let begun = Instant::now();
-    let mut found = CheckResult::default();
+    let mut outcome = CheckResult::default();
     let needs_log = server::log::is_needed(data);
     let has_log = data.join("log").is_dir() || !needs_log;
     if data.join("log").is_dir() {
@@ -198,21 +198,23 @@ fn check_store(data: &Path, scratch: Option<&Scratch>) -> anyhow::Result<CheckRe
                     eprintln!("{fault}. Nothing is lost: the next start replaces the log.");
                 });
             }
-            Ok(violations) => found.violations.extend(violations),
-            Err(error) => found.not_checked.push(format!("log: {error:#}")),
+            Ok(violations) => outcome.violations.extend(violations),
+            Err(error) => outcome.not_checked.push(format!("log: {error:#}")),
         }
     }
-    found.violations.extend(missing_stores(data)?.iter().map(|name| format!("{name}: the store is missing")));
+    outcome
+        .violations
+        .extend(missing_stores(data)?.iter().map(|name| format!("{name}: the store is missing")));
     let mut groups: Vec<_> = std::fs::read_dir(data.join("groups"))?.collect::<Result<_, _>>()?;
     groups.sort_by_key(std::fs::DirEntry::file_name);
-    found.groups_total = groups.len() as u32;
+    outcome.groups_total = groups.len() as u32;
     let metadata = server::data_dir::read(data)?;
     metadata.iter().try_for_each(server::data_dir::check_upgraded)?;
     let progress = admin_client::progress::spinner("checking");
     for entry in groups {
         let name = entry.file_name().to_string_lossy().into_owned();
-        found.checking = Some(name.clone());
-        progress.set_message(in_progress(&found));
+        outcome.checking = Some(name.clone());
+        progress.set_message(in_progress(&outcome));
         let group = name.rsplit_once('-').map(|(service, index)| format!("{service}/{index}"));
         let shard = metadata.as_ref().zip(group).map(|(metadata, group)| metadata.shard_of(&group));
         let shard = shard.unwrap_or(Shard { index: 0, count: 1 });
@@ -226,19 +228,19 @@ fn check_store(data: &Path, scratch: Option<&Scratch>) -> anyhow::Result<CheckRe
         let violations = match checked {
             Ok(violations) => violations,
             Err(error) => {
-                found.not_checked.push(format!("{name}: {error:#}"));
+                outcome.not_checked.push(format!("{name}: {error:#}"));
                 continue;
             }
         };
-        found.groups += 1;
-        found.replicas += 1;
-        found.rows += rows;
-        found.violations.extend(violations.into_iter().map(|violation| format!("{name}: {violation}")));
+        outcome.groups += 1;
+        outcome.replicas += 1;
+        outcome.rows += rows;
+        outcome.violations.extend(violations.into_iter().map(|violation| format!("{name}: {violation}")));
     }
     progress.finish_and_clear();
-    found.checking = None;
-    found.seconds = begun.elapsed().as_secs_f64();
-    Ok(found)
+    outcome.checking = None;
+    outcome.seconds = begun.elapsed().as_secs_f64();
+    Ok(outcome)
 }
 
 fn check_log(path: &Path) -> Vec<String> {

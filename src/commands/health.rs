@@ -42,15 +42,15 @@ pub struct Arguments {
 /// When the server does not answer, or is not ready; the reason, on its own machine.
 pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let json = arguments.json;
-    let found = ask(arguments).await;
-    let (status, detail) = match &found {
+    let health = ask(arguments).await;
+    let (status, detail) = match &health {
         Ok(text) => ("ok", text.clone()),
         Err(error) => (if error.is::<Incomplete>() { "degraded" } else { "down" }, format!("{error:#}")),
     };
-    if json || found.is_ok() {
+    if json || health.is_ok() {
         output::print_either(json, &serde_json::json!({"status": status, "detail": detail}), &detail)?;
     }
-    found.map(drop)
+    health.map(drop)
 }
 
 async fn ask(arguments: Arguments) -> anyhow::Result<String> {

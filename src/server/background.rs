@@ -35,7 +35,7 @@ impl Server {
         let mut target_epochs = TargetEpochs::of(self);
         let witnesses = Witnesses::of(self);
         let rollbacks = rollback::watch::run(self);
-        let upgraded = upgrade::watch::follow_up(self);
+        let upgraded = upgrade::watch::report_and_expire(self);
         let rules = upgrade::watch::record_rules(Arc::clone(&self.node), Arc::clone(&self.data));
         let work = async move {
             if checks_settings {

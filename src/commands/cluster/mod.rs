@@ -104,22 +104,22 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         Arguments::Init(arguments) => init::run(arguments).await,
         Arguments::Convert(arguments) => tokio::task::block_in_place(|| convert::run(arguments)),
         Arguments::Status(reading) => {
-            let found: ClusterResponse = reading.get("/v1/cluster").await?;
+            let response: ClusterResponse = reading.get("/v1/cluster").await?;
             let options = reading.access.options();
-            show(&found, reading.json, |cluster| print!("{}", tables::cluster(cluster, &options)))?;
-            match found.state {
+            show(&response, reading.json, |cluster| print!("{}", tables::cluster(cluster, &options)))?;
+            match response.state {
                 ClusterState::Healthy => Ok(()),
                 ClusterState::Degraded => Err(Unhealthy::Degraded.into()),
                 ClusterState::Unavailable => Err(Unhealthy::Unavailable.into()),
             }
         }
         Arguments::Nodes(reading) => {
-            let found: Page<NodeResponse> = reading.get("/v1/cluster/nodes").await?;
-            show(&found, reading.json, |nodes| println!("{}", tables::nodes(&nodes.items)))
+            let response: Page<NodeResponse> = reading.get("/v1/cluster/nodes").await?;
+            show(&response, reading.json, |nodes| println!("{}", tables::nodes(&nodes.items)))
         }
         Arguments::Groups(reading) => {
-            let found: Page<GroupResponse> = reading.get("/v1/cluster/groups").await?;
-            show(&found, reading.json, |groups| println!("{}", tables::groups(&groups.items)))
+            let response: Page<GroupResponse> = reading.get("/v1/cluster/groups").await?;
+            show(&response, reading.json, |groups| println!("{}", tables::groups(&groups.items)))
         }
         Arguments::Watch(reading) => watch::run(&reading.access, reading.json).await,
         Arguments::Audit(arguments) => audit::run(arguments).await,

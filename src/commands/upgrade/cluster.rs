@@ -75,7 +75,7 @@ impl UpgradeCommand {
         let server = self.target.sign_in_without_quorum().await?;
         let paused_at = Instant::now();
         let plan: UpgradePlan = server.post(PATH, &program).await?;
-        let state = self.follow(server, &plan).await?;
+        let state = self.wait_for_end(server, &plan).await?;
         let is_complete = state.state == UpgradeState::None;
         // An earlier run has begun the pause of a repeated upgrade.
         let pause = (is_complete && !plan.repeated).then(|| paused_at.elapsed().as_secs_f64());
@@ -126,7 +126,11 @@ impl UpgradeCommand {
 
     /// Prints the progress until the upgrade is complete; with `--no-wait`, until the nodes can be restarted. It has no time limit,
     /// because an operator restarts the nodes.
-    async fn follow(&self, mut server: ApiClient, plan: &UpgradePlan) -> anyhow::Result<UpgradeResponse> {
+    async fn wait_for_end(
+        &self,
+        mut server: ApiClient,
+        plan: &UpgradePlan,
+    ) -> anyhow::Result<UpgradeResponse> {
         let mut shown = String::new();
         let mut show = |line: String| {
             if line != shown {

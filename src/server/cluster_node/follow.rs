@@ -24,7 +24,7 @@ const RETRY_INTERVAL: Duration = Duration::from_millis(200);
 const TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Follows the directory until `stop`.
-pub async fn follow(node: Arc<ClusterNode>, stop: CancellationToken) {
+pub async fn sync_with_directory(node: Arc<ClusterNode>, stop: CancellationToken) {
     let mut reported = None;
     let mut revision = None;
     let mut differences = SettingsDifferences::default();

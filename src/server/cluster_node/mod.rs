@@ -75,7 +75,7 @@ impl RunningNode {
         let serving = edge::serve(server, edge::listen(node.server.settings.http.address).await?).await?;
         let stopping = CancellationToken::new();
         let tasks = [
-            tokio::spawn(follow::follow(Arc::clone(&node), stopping.clone())),
+            tokio::spawn(follow::sync_with_directory(Arc::clone(&node), stopping.clone())),
             tokio::spawn(follow::run_reconciler(Arc::clone(&node), stopping.clone())),
         ];
         let server = &node.server;

@@ -45,7 +45,7 @@ pub(crate) fn run(server: &Server) -> impl Future<Output = ()> + use<> {
         backups: server.settings.backups.or_folder_in(&server.data.path),
     };
     async move {
-        tokio::join!(watch.follow_up(), watch.stage_damaged());
+        tokio::join!(watch.reindex_restored(), watch.stage_damaged());
     }
 }
 
@@ -96,7 +96,7 @@ impl Watch {
     }
 
     /// In a cluster, a restore may add rollbacks after the start.
-    async fn follow_up(&self) {
+    async fn reindex_restored(&self) {
         let mut reindexed = BTreeSet::new();
         loop {
             for (group, rollback) in self.data.metadata().rollbacks {

@@ -15,7 +15,7 @@ const EXPIRE_EVERY: Duration = Duration::from_secs(3600);
 
 /// On a single machine: reports the upgrade to the security log, and deletes its backups when others of their age expire, since they
 /// have personal data. Never returns.
-pub(crate) fn follow_up(server: &Server) -> impl Future<Output = ()> + use<> {
+pub(crate) fn report_and_expire(server: &Server) -> impl Future<Output = ()> + use<> {
     let data = Arc::clone(&server.data);
     let log = server.security_log();
     let kept_for = Duration::from_secs(u64::from(server.settings.backups.keep_days) * 86_400);

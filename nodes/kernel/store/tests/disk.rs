@@ -225,7 +225,7 @@ fn bit_flips_are_detected_or_harmless() {
                 assert!(text.contains(copy.to_str().unwrap()), "{text}");
                 detected += 1;
             }
-            Err(Fault::Io(text)) => panic!("byte {at}: {text}"),
+            Err(Fault::Io(text) | Fault::DiskFull(text)) => panic!("byte {at}: {text}"),
         }
     }
     println!("{detected} detected, {harmless} harmless");

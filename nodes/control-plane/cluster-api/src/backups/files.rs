@@ -142,9 +142,9 @@ impl BackupFiles {
 
     /// Begins to verify a backup in the background, unless it is being verified. None if there is no complete one of this id.
     pub fn verify(self: &Arc<Self>, id: &str) -> Option<BackupResponse> {
-        let found = self.get(id).filter(|_| self.file(id).exists())?;
-        if found.state == BackupState::Verifying {
-            return Some(found);
+        let backup = self.get(id).filter(|_| self.file(id).exists())?;
+        if backup.state == BackupState::Verifying {
+            return Some(backup);
         }
         self.set(id, BackupState::Verifying, None);
         let files = Arc::clone(self);
@@ -168,7 +168,7 @@ impl BackupFiles {
     /// # Errors
     /// When the file cannot be deleted.
     pub fn delete(&self, id: &str) -> io::Result<bool> {
-        if self.get(id).is_none_or(|found| found.state == BackupState::Creating) {
+        if self.get(id).is_none_or(|backup| backup.state == BackupState::Creating) {
             return Ok(false);
         }
         match fs::remove_file(self.file(id)) {

@@ -49,7 +49,12 @@ impl Records {
     pub fn start(node: &Arc<Node>, local: &Arc<dyn LocalNode>, log: &Arc<dyn SecurityLog>) -> Arc<Self> {
         let (latest, changes) = watch::channel(local.cluster_upgrade());
         let records = Arc::new(Self { local: Arc::clone(local), latest });
-        tokio::spawn(follow(changes, Arc::downgrade(&records), Arc::downgrade(node), Arc::downgrade(log)));
+        tokio::spawn(record_completion(
+            changes,
+            Arc::downgrade(&records),
+            Arc::downgrade(node),
+            Arc::downgrade(log),
+        ));
         records
     }
 
@@ -108,7 +113,7 @@ impl Records {
     }
 }
 
-async fn follow(
+async fn record_completion(
     mut changes: watch::Receiver<Option<UpgradeRecord>>,
     records: Weak<Records>,
     node: Weak<Node>,

@@ -56,7 +56,7 @@ pub(super) fn node_loads<'a>(state: &'a State, load: &Load) -> BTreeMap<&'a str,
         nodes.insert(node.name(), NodeLoad { millicores, ..NodeLoad::default() });
     }
     for group in state.groups.values() {
-        for name in group.voters().map(|replica| replica.location.node.as_str()) {
+        for name in group.voter_nodes() {
             let Some(node) = nodes.get_mut(name) else { continue };
             let leads = group.leader.as_deref() == Some(name);
             node.millicores += load.cost(&group.group, leads);
@@ -203,7 +203,7 @@ impl<'a> Balancer<'a> {
 
     /// Whether the new node may take the replica, and the group's spread over zones stays as good.
     fn fits(&self, &Candidate { group, from, to, leader_only }: &Candidate<'_>) -> bool {
-        let nodes = || group.voters().map(|replica| replica.location.node.as_str());
+        let nodes = || group.voter_nodes();
         let skew = self.projection.zone_skew(nodes().map(|node| if node == from { to } else { node }));
         leader_only
             || (skew <= self.projection.zone_skew(nodes())

@@ -105,13 +105,9 @@ pub(super) fn move_off(
     cause: MoveCause,
 ) -> Result<PlannedMove, Refusal> {
     let remove: Vec<ReplicaLocation> = homes_on(group, node.name());
-    let keep: Vec<&str> = group
-        .voters()
-        .map(|replica| replica.location.node.as_str())
-        .filter(|keep| *keep != node.name())
-        .collect();
+    let keep: Vec<&str> = group.voter_nodes().filter(|keep| *keep != node.name()).collect();
     let to = projection.best(group, &keep, &remove)?;
-    Ok(PlannedMove { group: group.group.clone(), to: vec![to], remove, leader_only: false, cause })
+    Ok(PlannedMove::of_replicas(group, vec![to], remove, cause))
 }
 
 /// The removal of a replica without a replacement.
@@ -132,13 +128,8 @@ pub(super) fn remove_without_successor(
     node: &str,
     no_place: Refusal,
 ) -> Result<Removal, Refusal> {
-    let mut planned = PlannedMove {
-        group: group.group.clone(),
-        to: Vec::new(),
-        remove: homes_on(group, node),
-        leader_only: false,
-        cause: MoveCause::Decommission,
-    };
+    let mut planned =
+        PlannedMove::of_replicas(group, Vec::new(), homes_on(group, node), MoveCause::Decommission);
     // The remaining nodes may reach each other through this node only.
     let connected = quorum_status(state, group, Some(node)).live;
     let left_by = |planned: &PlannedMove| {

@@ -46,18 +46,12 @@ fn move_replica(
     to: String,
     cause: MoveCause,
 ) -> Option<PlannedMove> {
-    let planned = PlannedMove {
-        group: group.group.clone(),
-        to: vec![to],
-        remove: vec![replica.location.clone()],
-        leader_only: false,
-        cause,
-    };
+    let planned = PlannedMove::of_replicas(group, vec![to], vec![replica.location.clone()], cause);
     after(state, group, &planned).has_quorum().then_some(planned)
 }
 
 fn others<'a>(group: &'a GroupRecord, without: &ReplicaRecord) -> Vec<&'a str> {
-    let nodes = group.voters().map(|replica| replica.location.node.as_str());
+    let nodes = group.voter_nodes();
     nodes.filter(|node| *node != without.location.node).collect()
 }
 
@@ -101,7 +95,7 @@ pub fn placement_violations(state: &State) -> Vec<(String, String)> {
 
 /// Moves a replica out of a zone that has several, to a zone that has none.
 fn spread_over_zones(state: &State, projection: &Projection<'_>, group: &GroupRecord) -> Option<PlannedMove> {
-    let now = projection.zone_skew(group.voters().map(|replica| replica.location.node.as_str()));
+    let now = projection.zone_skew(group.voter_nodes());
     if now == 0 {
         return None;
     }

@@ -73,13 +73,7 @@ fn replica(state: &State, group: &GroupRecord, from: Option<&str>, to: &str) -> 
     };
     projection.may_take(group, to, std::slice::from_ref(&location))?;
     check_quorum(group, quorum_status(state, group, None))?;
-    let planned = PlannedMove {
-        group: group.group.clone(),
-        to: vec![to.to_owned()],
-        remove: vec![location],
-        leader_only: false,
-        cause: MoveCause::Operator,
-    };
+    let planned = PlannedMove::of_replicas(group, vec![to.to_owned()], vec![location], MoveCause::Operator);
     check_quorum(group, after(state, group, &planned))?;
     Ok(planned)
 }
@@ -120,10 +114,7 @@ fn fullest(
     to: &str,
 ) -> Result<ReplicaLocation, Refusal> {
     let score = |location: &&ReplicaLocation| {
-        let keep = group
-            .voters()
-            .map(|replica| replica.location.node.as_str())
-            .filter(|node| *node != location.node);
+        let keep = group.voter_nodes().filter(|node| *node != location.node);
         let zone_skew = projection.zone_skew(keep.chain([to]));
         let lost =
             group.voters().any(|replica| replica.location == **location && !is_reachable(state, replica));

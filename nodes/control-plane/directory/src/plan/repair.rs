@@ -8,9 +8,7 @@ use super::quorum::{is_lost, is_reachable, quorum_status};
 use super::rebalance::{correct_placement, violates_placement};
 use super::relocate::after;
 use crate::contract::{GROUP, Refusal};
-use crate::records::{
-    GroupRecord, Lifecycle, MoveCause, Plan, PlannedMove, ReplicaLocation, ReplicaRecord, State,
-};
+use crate::records::{GroupRecord, Lifecycle, MoveCause, Plan, PlannedMove, ReplicaRecord, State};
 
 /// At most one move for each group. In this order: lost replicas are replaced, draining nodes are emptied, groups shrink,
 /// placement violations are corrected, and groups grow. Groups that have an active move, back off, or have no quorum are
@@ -61,15 +59,6 @@ fn is_ready(state: &State, group: &GroupRecord) -> bool {
         && quorum_status(state, group, None).has_quorum()
 }
 
-fn planned(
-    group: &GroupRecord,
-    to: Vec<String>,
-    remove: Vec<ReplicaLocation>,
-    cause: MoveCause,
-) -> PlannedMove {
-    PlannedMove { group: group.group.clone(), to, remove, leader_only: false, cause }
-}
-
 /// Replaces a lost replica on the best node: on its own node if only its disk was lost.
 fn replace_lost(state: &State, projection: &Projection<'_>, group: &GroupRecord) -> Option<PlannedMove> {
     let lost = group.voters().find(|replica| is_lost(state, replica))?;
@@ -84,7 +73,7 @@ fn replace_lost(state: &State, projection: &Projection<'_>, group: &GroupRecord)
         Ok(()) if lost.lost_since.is_some() => own.to_owned(),
         _ => projection.best(group, &keep, &remove).ok()?,
     };
-    Some(planned(group, vec![to], remove, MoveCause::Repair))
+    Some(PlannedMove::of_replicas(group, vec![to], remove, MoveCause::Repair))
 }
 
 /// Moves replicas off draining nodes.
@@ -138,7 +127,7 @@ fn grow(state: &State, projection: &Projection<'_>, group: &GroupRecord) -> Opti
     if (have + to.len()).is_multiple_of(2) {
         to.pop();
     }
-    (!to.is_empty()).then(|| planned(group, to, Vec::new(), MoveCause::Growth))
+    (!to.is_empty()).then(|| PlannedMove::of_replicas(group, to, Vec::new(), MoveCause::Growth))
 }
 
 /// The best node for one more replica.
@@ -172,5 +161,5 @@ fn shrink(state: &State, projection: &Projection<'_>, group: &GroupRecord) -> Op
             )?;
         remove.push(stay.remove(at).location.clone());
     }
-    (!remove.is_empty()).then(|| planned(group, Vec::new(), remove, MoveCause::Settings))
+    (!remove.is_empty()).then(|| PlannedMove::of_replicas(group, Vec::new(), remove, MoveCause::Settings))
 }

@@ -259,6 +259,11 @@ impl GroupRecord {
         self.replicas.iter().filter(|replica| replica.voter)
     }
 
+    /// The nodes of the voters.
+    pub(crate) fn voter_nodes(&self) -> impl Iterator<Item = &str> {
+        self.voters().map(|replica| replica.location.node.as_str())
+    }
+
     /// Whether any of its replicas is on `node`.
     pub fn is_on(&self, node: &str) -> bool {
         self.replicas.iter().any(|replica| replica.location.node == node)

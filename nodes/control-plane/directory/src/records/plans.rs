@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use super::{MoveCause, NodeLoad, Refusal, ReplicaLocation};
+use super::{GroupRecord, MoveCause, NodeLoad, Refusal, ReplicaLocation};
 
 /// Planned moves, and what cannot move.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Default)]
@@ -60,6 +60,18 @@ pub struct PlannedMove {
     /// Whether only leadership moves.
     pub leader_only: bool,
     pub cause: MoveCause,
+}
+
+impl PlannedMove {
+    /// A move that adds and removes replicas.
+    pub(crate) fn of_replicas(
+        group: &GroupRecord,
+        to: Vec<String>,
+        remove: Vec<ReplicaLocation>,
+        cause: MoveCause,
+    ) -> Self {
+        Self { group: group.group.clone(), to, remove, leader_only: false, cause }
+    }
 }
 
 /// A replica that remains on a drained node.
