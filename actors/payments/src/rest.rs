@@ -29,7 +29,7 @@ use group::{Call, Client, Credentials};
 use poem_openapi::param::{Header, Query};
 use poem_openapi::{Object, OpenApi, Tags};
 use protocol::{Timestamp, Variant};
-use use_cases::payments::{PaymentFailure, RefundChoice, pay_at_hotel, pay_by_card};
+use use_cases::payments::{PaymentError, RefundChoice, pay_at_hotel, pay_by_card};
 
 use crate::bank::{Bank, Signature, WebhookSecret, read_event};
 use crate::flow;
@@ -418,9 +418,9 @@ fn verified_event(
     }
 }
 
-fn not_made(failure: PaymentFailure) -> ApiError {
+fn not_made(failure: PaymentError) -> ApiError {
     match failure {
-        PaymentFailure::Reservations(failure) => edge::api_error(failure, problems::reservation_problem),
-        PaymentFailure::Payments(failure) => failed(failure),
+        PaymentError::Reservations(failure) => edge::api_error(failure, problems::reservation_problem),
+        PaymentError::Payments(failure) => failed(failure),
     }
 }

@@ -6,7 +6,6 @@ use contracts::reservations::{
     BlockRooms, BlockStatus, CompanyPays, CreateCompany, InvalidField, Nights, PutBlock, Refusal,
     ReleaseBlock, ReplaceBlockLink, RoomNights,
 };
-use contracts::scope;
 use domain::{BlockId, Date, Hotel, HotelId, ReservationId, RoomTypeId, StayDates};
 use protocol::{Timestamp, Urgency};
 

@@ -5,14 +5,11 @@ use contracts::reservations::{
     InvalidField, ListBlockReservations, ListBlocks, ListChangedBlocks, Position, Refusal, Reservation,
     ReservationPage, RoomNights, block_code,
 };
-use contracts::scope;
 use domain::{BlockId, Date, HotelId, ReservationId, StayDates};
 use group::View;
-use protocol::Principal;
 
 use super::pick_up;
 use crate::blocks::trees::{BLOCK_CODES, BLOCKS_BY_CHANGE, BY_BLOCK};
-use crate::frame::access;
 use crate::hotel::queries as hotels;
 use crate::inventory::calendar::check_bounds;
 use crate::inventory::room_nights;
@@ -83,13 +80,9 @@ fn blocked_rooms(view: &View<'_>, request: &GetBlockedRooms) -> Result<RoomNight
 }
 
 #[group::handler]
-fn list_reservations(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListBlockReservations,
-) -> Result<ReservationPage, Refusal> {
+fn list_reservations(view: &View<'_>, request: &ListBlockReservations) -> Result<ReservationPage, Refusal> {
     let ListBlockReservations { hotel, block, after, limit } = *request;
-    get(view, caller, &GetBlock { hotel, block })?;
+    find(view, hotel, block)?;
     let start = (block, after.unwrap_or(ReservationId(0)));
     let limit = limit.clamp(1, BLOCK_PAGE_MAX) as usize;
     let rows = view.scan_after(&BY_BLOCK, &(block,), &start, false);

@@ -113,7 +113,7 @@ fn the_folio_has_the_accepted_payments(reservation: &Reservation) -> bool {
 
 fn the_transfer_to_a_portal_follows_the_charges(reservation: &Reservation) -> bool {
     let is_delivered = reservation.external_amount(ExternalAmount::Collected).is_some();
-    missing_transfers(&reservation).is_empty() && (is_delivered || reservation.folio.collected() == 0)
+    missing_transfers(reservation).is_empty() && (is_delivered || reservation.folio.collected() == 0)
 }
 
 /// A reinstatement reads the lines that the cancellation has posted.

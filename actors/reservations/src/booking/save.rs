@@ -58,7 +58,7 @@ pub(super) fn save_with(
 /// Taxes change the charges, a portal collects a part of those, a write-off covers the rest, and only then is a credit refunded.
 fn settle_folio(turn: &mut Turn<'_>, before: Option<&Reservation>, after: &mut Reservation, now: Timestamp) {
     tax_change::catch_up(turn, before, after, now);
-    if !missing_transfers(&after).is_empty() {
+    if !missing_transfers(after).is_empty() {
         Posting::at(turn, after, now).fit_transfer_to_portal(after);
     }
     if write_offs::must_shrink(after) {

@@ -18,7 +18,7 @@ use super::{find, save};
 use crate::Turn;
 use crate::booking::indexes::BOOKING_LIST;
 use crate::folio::Posting;
-use crate::frame::{access, clock, zone};
+use crate::frame::{clock, zone};
 use crate::hotel::queries;
 use crate::records::timer::Timer;
 use crate::records::{HOTELS, RESERVATIONS, TAX_CHANGES, TaxChange};

@@ -6,15 +6,12 @@ use contracts::reservations::{
     Bar, CHART_NIGHTS_MAX, Deadline, GetChartRows, GetTapeChart, InvalidField, Nights, Refusal, Reservation,
     RoomStatus, TapeChart,
 };
-use contracts::scope;
 use domain::{HotelId, RoomId};
 use group::View;
-use protocol::Principal;
 
 use super::{closures, queries};
 use crate::chart::segments::Row;
 use crate::chart::{chart_changes, segments};
-use crate::frame::access;
 use crate::hotel::queries::{business_date, hotel};
 use crate::inventory::calendar::check_bounds;
 use crate::records::indexes::DEADLINES;

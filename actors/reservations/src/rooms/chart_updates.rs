@@ -10,7 +10,6 @@ use std::collections::BTreeSet;
 use contracts::reservations::{ChartChanges, GetChartChanges, GetChartRows, Nights, Refusal};
 use domain::RoomType;
 use group::View;
-use protocol::Principal;
 
 use super::chart;
 use crate::chart::chart_changes::{CHANGES_KEPT, PARTS_MAX, key_of};

@@ -7,7 +7,6 @@ use contracts::reservations::{
     AddRooms, Condition, InvalidField, ManagedHotel, NUMBERED_ROOMS_MAX, NightSet, PutHotel,
     ROOM_NUMBER_CHARS_MAX, Refusal, RemoveRoom, ReplaceFeedKey, Room, SetCondition, Signature, UpdateRoom,
 };
-use contracts::scope;
 use domain::text::{is_blank, lower_case};
 use domain::{Date, HotelId, RoomId, RoomTypeId};
 

@@ -5,7 +5,6 @@ use contracts::reservations::{
     AddOutage, EndOutage, InvalidField, Nights, Outage, REASON_CHARS_MAX, Refusal, Room, RoomNights,
     Signature, StayStatus,
 };
-use contracts::scope;
 use domain::text::is_blank;
 use domain::{Date, Inventory};
 

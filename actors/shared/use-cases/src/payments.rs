@@ -16,8 +16,8 @@ use visitor::limits::VisitorLimits;
 /// How often a refund begins anew, because a payment of its booking has changed meanwhile.
 const REFUND_ATTEMPTS_MAX: u32 = 10;
 
-/// Why no payment was started, by the service whose refusal it is.
-pub enum PaymentFailure {
+/// Why a payment, a refund or a void was not made, by the service whose refusal it is.
+pub enum PaymentError {
     Reservations(Failure<Refusal>),
     Payments(Failure<payments::Refusal>),
 }
@@ -31,10 +31,10 @@ pub async fn pay_by_card(
     call: &Call,
     (limits, address): (&VisitorLimits, ClientAddress),
     start: StartPayment,
-) -> Result<PaymentId, PaymentFailure> {
+) -> Result<PaymentId, PaymentError> {
     start
         .check()
-        .map_err(|field| PaymentFailure::Payments(Failure::Refused(payments::Refusal::Invalid(field))))?;
+        .map_err(|field| PaymentError::Payments(Failure::Refused(payments::Refusal::Invalid(field))))?;
     opened(limits.try_card(call, address, client.call(call, start)).await)
 }
 
@@ -46,7 +46,7 @@ pub async fn pay_at_hotel(
     client: &Client,
     call: &Call,
     taken: RecordPayment,
-) -> Result<PaymentId, PaymentFailure> {
+) -> Result<PaymentId, PaymentError> {
     opened(client.call(call, taken).await)
 }
 
@@ -58,7 +58,7 @@ pub async fn move_credit(
     client: &Client,
     call: &Call,
     request: MoveCredit,
-) -> Result<PaymentId, PaymentFailure> {
+) -> Result<PaymentId, PaymentError> {
     let MoveCredit { reservation, payment: source, to, .. } = request;
     let payment = opened(client.call(call, request).await)?;
     // The command has succeeded, so a failure to wait is no error.
@@ -74,13 +74,13 @@ pub async fn move_credit(
     Ok(payment)
 }
 
-fn opened(reply: Result<PaymentOpening, Failure<Refusal>>) -> Result<PaymentId, PaymentFailure> {
-    match reply.map_err(PaymentFailure::Reservations)? {
+fn opened(reply: Result<PaymentOpening, Failure<Refusal>>) -> Result<PaymentId, PaymentError> {
+    match reply.map_err(PaymentError::Reservations)? {
         PaymentOpening::Opened(payment) => Ok(payment),
         PaymentOpening::NotPayable(why) => {
-            Err(PaymentFailure::Reservations(Failure::Refused(Refusal::NotPayable(why))))
+            Err(PaymentError::Reservations(Failure::Refused(Refusal::NotPayable(why))))
         }
-        PaymentOpening::Refused(refusal) => Err(PaymentFailure::Payments(Failure::Refused(refusal))),
+        PaymentOpening::Refused(refusal) => Err(PaymentError::Payments(Failure::Refused(refusal))),
     }
 }
 
@@ -104,14 +104,14 @@ pub async fn refund(
     call: &Call,
     request: RequestRefund,
     choice: RefundChoice,
-) -> Result<RefundId, PaymentFailure> {
+) -> Result<RefundId, PaymentError> {
     check_method(client, call, request.payment, request.method).await?;
     let mut discounts = Vec::new();
     let mut attempt = 1;
     loop {
         let own = call.part(&format!("attempt {attempt}"));
         match try_refund(client, &own, request.clone(), choice.clone(), &mut discounts).await {
-            Err(PaymentFailure::Payments(Failure::Refused(payments::Refusal::Changed)))
+            Err(PaymentError::Payments(Failure::Refused(payments::Refusal::Changed)))
                 if choice.expect.is_none() && attempt < REFUND_ATTEMPTS_MAX =>
             {
                 attempt += 1;
@@ -119,14 +119,14 @@ pub async fn refund(
             // Without an answer the refund may have been made, and a retry continues.
             outcome @ (Ok(_)
             | Err(
-                PaymentFailure::Payments(Failure::Unavailable(_))
-                | PaymentFailure::Reservations(Failure::Unavailable(_)),
+                PaymentError::Payments(Failure::Unavailable(_))
+                | PaymentError::Reservations(Failure::Unavailable(_)),
             )) => return outcome,
             refused => {
                 for (reservation, line) in discounts {
                     take_back_discount(client, call, request.payment, reservation, line)
                         .await
-                        .map_err(PaymentFailure::Reservations)?;
+                        .map_err(PaymentError::Reservations)?;
                 }
                 return refused;
             }
@@ -173,15 +173,15 @@ async fn try_refund(
     request: RequestRefund,
     choice: RefundChoice,
     discounts: &mut Vec<(domain::ReservationId, u32)>,
-) -> Result<RefundId, PaymentFailure> {
+) -> Result<RefundId, PaymentError> {
     let RequestRefund { payment, amount, method, .. } = request;
     let RefundChoice { beyond_credit, lines, expect, allows_overdraft } = choice;
     let checked = client.call(&call.part("check"), CheckRefund { payment, amount, method, expect }).await;
-    let checked = checked.map_err(PaymentFailure::Payments)?;
+    let checked = checked.map_err(PaymentError::Payments)?;
     let Refundable { reservation, is_booked, left, others, .. } = checked.clone();
     let request = RequestRefund { expect: Some(checked), ..request };
     if !is_booked {
-        return client.call(call, request).await.map_err(PaymentFailure::Payments);
+        return client.call(call, request).await.map_err(PaymentError::Payments);
     }
     let reason = Some(request.reason.clone()).filter(|reason| !reason.trim().is_empty());
     let prepare = PrepareRefund {
@@ -197,10 +197,10 @@ async fn try_refund(
         allows_overdraft,
     };
     let PreparedRefund { amount, discount } =
-        client.call(call, prepare).await.map_err(PaymentFailure::Reservations)?;
+        client.call(call, prepare).await.map_err(PaymentError::Reservations)?;
     discounts.extend(discount.map(|line| (reservation, line)));
     let request = RequestRefund { amount: Some(amount), ..request };
-    let refund = client.call(call, request).await.map_err(PaymentFailure::Payments)?;
+    let refund = client.call(call, request).await.map_err(PaymentError::Payments)?;
     await_folio(client, call, reservation, payment, left - amount).await;
     Ok(refund)
 }
@@ -213,33 +213,29 @@ pub async fn retry_refund(
     client: &Client,
     call: &Call,
     request: RetryRefund,
-) -> Result<RefundId, PaymentFailure> {
+) -> Result<RefundId, PaymentError> {
     let checked = check_owed(client, call, request.payment, request.refund).await?;
-    client.call(call, RetryRefund { checked, ..request }).await.map_err(PaymentFailure::Payments)
+    client.call(call, RetryRefund { checked, ..request }).await.map_err(PaymentError::Payments)
 }
 
 /// Records that staff has paid a failed refund in another way, if it is still owed.
 ///
 /// # Errors
 /// Those of [`SettleRefund`], [`payments::Refusal::MoreThanCredit`] and [`CashRefusal::TurnedOff`].
-pub async fn settle_refund(
-    client: &Client,
-    call: &Call,
-    request: SettleRefund,
-) -> Result<(), PaymentFailure> {
+pub async fn settle_refund(client: &Client, call: &Call, request: SettleRefund) -> Result<(), PaymentError> {
     check_method(client, call, request.payment, request.method).await?;
     let checked = check_owed(client, call, request.payment, request.refund).await?;
-    client.call(call, SettleRefund { checked, ..request }).await.map_err(PaymentFailure::Payments)
+    client.call(call, SettleRefund { checked, ..request }).await.map_err(PaymentError::Payments)
 }
 
 /// Voids a payment, and waits until the folio shows that and any payment that replaces it.
 ///
 /// # Errors
 /// Those of [`VoidPayment`], and [`CashRefusal::TurnedOff`].
-pub async fn void(client: &Client, call: &Call, request: VoidPayment) -> Result<(), PaymentFailure> {
+pub async fn void(client: &Client, call: &Call, request: VoidPayment) -> Result<(), PaymentError> {
     let payment = request.payment;
     check_method(client, call, payment, request.replace_with).await?;
-    client.call(call, request).await.map_err(PaymentFailure::Payments)?;
+    client.call(call, request).await.map_err(PaymentError::Payments)?;
     if let Ok(paid) = client.call(&call.preliminary(), GetPayment { payment }).await {
         await_folio(client, call, paid.reservation, payment, 0).await;
     }
@@ -252,7 +248,7 @@ async fn check_method(
     call: &Call,
     payment: PaymentId,
     method: Option<HotelMethod>,
-) -> Result<(), PaymentFailure> {
+) -> Result<(), PaymentError> {
     let Some(method) =
         method.filter(|one| !matches!(one, HotelMethod::CardTerminal | HotelMethod::BankTransfer))
     else {
@@ -265,11 +261,11 @@ async fn check_method(
     let Some(hotel) = paid.filter(|paid| is_other(paid.hotel_method)).and_then(|paid| paid.hotel) else {
         return Ok(());
     };
-    let hotel = client.call(call, GetHotel { hotel }).await.map_err(PaymentFailure::Reservations)?;
+    let hotel = client.call(call, GetHotel { hotel }).await.map_err(PaymentError::Reservations)?;
     NotPayable::check_method(&hotel, method).map_err(|why| {
         let is_cash = why == NotPayable::CashTurnedOff;
         let refusal = if is_cash { CashRefusal::TurnedOff.into() } else { Refusal::NotPayable(why) };
-        PaymentFailure::Reservations(Failure::Refused(refusal))
+        PaymentError::Reservations(Failure::Refused(refusal))
     })
 }
 
@@ -280,16 +276,16 @@ async fn check_owed(
     call: &Call,
     payment: PaymentId,
     refund: RefundId,
-) -> Result<Option<Refundable>, PaymentFailure> {
+) -> Result<Option<Refundable>, PaymentError> {
     let check = CheckRefund { payment, amount: None, method: None, expect: None };
     // In the cases without a check, the command replies to a retry or has its own refusal.
     let checked = match client.call(&call.part("check"), check).await {
         Ok(checked) if checked.is_booked => checked,
         Ok(_) | Err(Failure::Refused(_)) => return Ok(None),
-        Err(failure) => return Err(PaymentFailure::Payments(failure)),
+        Err(failure) => return Err(PaymentError::Payments(failure)),
     };
     let call = &call.preliminary();
-    let paid = client.call(call, GetPayment { payment }).await.map_err(PaymentFailure::Payments)?;
+    let paid = client.call(call, GetPayment { payment }).await.map_err(PaymentError::Payments)?;
     let Some(failed) = paid.refunds.iter().find(|one| one.id == refund && one.is_unresolved()) else {
         return Ok(Some(checked));
     };
@@ -310,9 +306,9 @@ async fn check_owed(
     match client.call(call, prepare).await {
         Ok(_) => Ok(Some(checked)),
         Err(Failure::Refused(Refusal::BeyondCredit { credit })) => {
-            Err(PaymentFailure::Payments(Failure::Refused(payments::Refusal::MoreThanCredit { credit })))
+            Err(PaymentError::Payments(Failure::Refused(payments::Refusal::MoreThanCredit { credit })))
         }
-        Err(failure) => Err(PaymentFailure::Reservations(failure)),
+        Err(failure) => Err(PaymentError::Reservations(failure)),
     }
 }
 

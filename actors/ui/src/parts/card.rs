@@ -10,7 +10,7 @@ use domain::{HotelId, Money, PaymentId, ReservationId};
 use group::{Call, Failure};
 use serde::Serialize;
 use tokio::time::Instant;
-use use_cases::payments::{PaymentFailure, pay_by_card};
+use use_cases::payments::{PaymentError, pay_by_card};
 use use_cases::stripe_account;
 
 use crate::kit::dependencies::Bank;
@@ -164,14 +164,14 @@ pub(crate) async fn start(
             return Ok(Attempt::Started(outcome(context, &call, payment).await.map(Box::new)));
         }
         // The same form may have been submitted again with another card. The first card counts.
-        Err(PaymentFailure::Reservations(Failure::KeyReused)) => return Ok(Attempt::Started(None)),
-        Err(PaymentFailure::Reservations(Failure::Refused(Refusal::NotPayable(
-            NotPayable::WrongAmount { .. },
-        )))) => return Ok(Attempt::AmountChanged),
-        Err(PaymentFailure::Reservations(Failure::Refused(_))) => return Ok(Attempt::TooLate),
-        Err(PaymentFailure::Reservations(failure)) => return Err(failure.into()),
-        Err(PaymentFailure::Payments(Failure::Refused(refusal))) => refusal,
-        Err(PaymentFailure::Payments(failure)) => return Err(failure.into()),
+        Err(PaymentError::Reservations(Failure::KeyReused)) => return Ok(Attempt::Started(None)),
+        Err(PaymentError::Reservations(Failure::Refused(Refusal::NotPayable(NotPayable::WrongAmount {
+            ..
+        })))) => return Ok(Attempt::AmountChanged),
+        Err(PaymentError::Reservations(Failure::Refused(_))) => return Ok(Attempt::TooLate),
+        Err(PaymentError::Reservations(failure)) => return Err(failure.into()),
+        Err(PaymentError::Payments(Failure::Refused(refusal))) => refusal,
+        Err(PaymentError::Payments(failure)) => return Err(failure.into()),
     };
     Ok(match refusal {
         payments::Refusal::PaymentOpen(other) => {

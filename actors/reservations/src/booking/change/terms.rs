@@ -45,7 +45,7 @@ pub(crate) fn terms(
     let by_hotel = keep_price || cancelled_by(caller, reservation, penalty)? == CancelledBy::Hotel;
     let old = &reservation.as_quote();
     match_parts(&mut quote, reservation, old)?;
-    if !compulsory_charges::fit_stays(quote, reservation) {
+    if !compulsory_charges::fit_stays(&quote, reservation) {
         return Err(Refusal::OfferExpired);
     }
     if is_same(old, &quote) {

@@ -98,7 +98,7 @@ fn check_range(
     let kept = folio.paid_elsewhere() - folio.collected();
     let (min, max) = match kind {
         ExternalAmount::Fee | ExternalAmount::Commission => (0, AMOUNT_MAX),
-        ExternalAmount::Collected => (0, transfers_max(&reservation).values().sum()),
+        ExternalAmount::Collected => (0, transfers_max(reservation).values().sum()),
         ExternalAmount::PaidBefore | ExternalAmount::Paid => ((present - kept).max(0), AMOUNT_MAX),
         ExternalAmount::PaidBackInCash | ExternalAmount::PaidBackByTransfer => {
             (0, present + (kept + reservation.portal_goodwill()).min(reservation.booker_totals().credit))

@@ -4,7 +4,6 @@ use contracts::reservations::{
     FolioItem, FolioLine, GetMinibar, InvalidField, MINIBAR_QUANTITY_MAX, MinibarLine, MinibarStay,
     PostMinibar, Refusal, Reservation, Signature, StayStatus, UndoMinibar,
 };
-use contracts::scope;
 use domain::{Date, Hotel, HotelId, RoomId};
 use group::View;
 use protocol::Principal;

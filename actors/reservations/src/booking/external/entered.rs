@@ -165,7 +165,7 @@ fn enter(
         portal.money.commission = commission.amount;
     }
     if let Some(amount) = changed(entry.collected, reservation.folio.collected()) {
-        let is_all = amount > 0 && amount == transfers_max(&reservation).values().sum::<i64>();
+        let is_all = amount > 0 && amount == transfers_max(reservation).values().sum::<i64>();
         portal.payment = if is_all { ChannelPayment::AtChannel } else { ChannelPayment::AtHotel };
         portal.money.collected =
             if amount > 0 { amount + portal.money.settled(&reservation.folio) } else { 0 };

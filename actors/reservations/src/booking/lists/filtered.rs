@@ -4,16 +4,14 @@
 use contracts::reservations::{
     DateType, LISTED_MAX, ListHotelReservations, Position, Refusal, Reservation, ReservationPage,
 };
-use contracts::scope;
 use domain::{Date, ReservationId, StayDates, TimeOfDay};
 use group::{View, merged};
-use protocol::Principal;
 
 use super::booking_index;
 use super::booking_index::{BY_CHECK_IN, BookingListRow, SHORT_NIGHTS_MAX, Sublist, by_creation};
 use super::pages::{by_change, filtered_page};
 use crate::booking::indexes::BOOKING_LIST;
-use crate::frame::{access, zone};
+use crate::frame::zone;
 use crate::hotel::queries::hotel;
 use crate::records::reservation_page;
 

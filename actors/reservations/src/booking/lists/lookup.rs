@@ -8,16 +8,13 @@ use contracts::reservations::{
     BookingNumber, GuestPage, GuestPosition, GuestRecord, ListGuests, Owner, ROOM_NUMBER_CHARS_MAX, Refusal,
     Reservation,
 };
-use contracts::scope;
 use domain::text::lower_case;
 use domain::{Date, GuestId, HotelId, ReservationId, phone, search_words};
 use group::View;
-use protocol::Principal;
 
 use super::of_guest;
 use crate::booking::indexes::{BY_NUMBER, BY_REFERENCE};
 use crate::booking::visible::find_in_view;
-use crate::frame::access;
 use crate::guests::search_terms;
 use crate::guests::search_terms::{DETAIL, NAME, SORTED, Term};
 use crate::guests::trees::{GUEST_TERMS, GUESTS};

@@ -3,15 +3,12 @@
 use contracts::reservations::{
     GetGuest, GuestRecord, ListGuestReservations, Refusal, Reservation, ReservationPage, Status,
 };
-use contracts::scope;
 use domain::{Date, GuestId, ReservationId};
 use group::View;
-use protocol::Principal;
 
 use super::pages::{check_in_of, position_by_check_in};
 use crate::booking::is_active;
 use crate::booking::visible::find_in_view;
-use crate::frame::access;
 use crate::guests::trees::{GUEST_RESERVATIONS, GUESTS, MERGED_GUESTS};
 use crate::records::reservation_page;
 
@@ -25,12 +22,8 @@ fn get_guest(view: &View<'_>, GetGuest { hotel, guest: id }: GetGuest) -> Result
 }
 
 #[group::handler]
-fn list(
-    view: &View<'_>,
-    caller: &Principal,
-    request: &ListGuestReservations,
-) -> Result<ReservationPage, Refusal> {
-    let guest = get_guest(view, caller, GetGuest { hotel: request.hotel, guest: request.guest })?.id;
+fn list(view: &View<'_>, request: &ListGuestReservations) -> Result<ReservationPage, Refusal> {
+    let guest = get_guest(view, GetGuest { hotel: request.hotel, guest: request.guest })?.id;
     let end = (guest, Date(i32::MAX), ReservationId(u128::MAX));
     let after = request.after.map_or(end, |at| (guest, check_in_of(at), at.reservation));
     let limit = request.limit.clamp(1, 100) as usize;

@@ -324,7 +324,7 @@ impl ListBlocks {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(
     reply = ReservationPage,
-    route = Route::Slot(self.hotel.slot()),
+    at = self.hotel,
     access = crate::any_of!(RESERVATIONS_READ), heavy)]
 pub struct ListBlockReservations {
     pub hotel: HotelId,

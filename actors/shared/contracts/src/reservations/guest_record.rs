@@ -4,7 +4,7 @@ use domain::input::{Country, Email, Language, Phone};
 use domain::search_words::is_same_name;
 use domain::{GuestId, HotelId, ReservationId};
 use input::{Faults, Input, Text};
-use protocol::{Access, Personal, Request, Route, Timestamp};
+use protocol::{Access, Personal, Request, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{Guest, Position, Reservation, ReservationPage};
@@ -250,7 +250,7 @@ pub struct GetGuest {
 
 /// Reads the reservations that a guest has made or has a room in, the latest check-out first.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = ReservationPage, route = Route::Slot(self.hotel.slot()), access = READERS)]
+#[request(reply = ReservationPage, at = self.hotel, access = READERS)]
 pub struct ListGuestReservations {
     pub hotel: HotelId,
     pub guest: GuestId,

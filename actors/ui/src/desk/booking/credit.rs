@@ -7,7 +7,7 @@ use domain::{PaymentId, ReservationId};
 use input::{Input, Text};
 use poem::{Response, handler};
 use serde::Serialize;
-use use_cases::payments::{PaymentFailure, move_credit};
+use use_cases::payments::{PaymentError, move_credit};
 
 use super::Opened;
 use super::bill::Bill;
@@ -61,8 +61,8 @@ async fn record(opened: &Opened, form: &mut Form<CreditMove>) -> Result<Option<S
     let request = MoveCredit { reservation: opened.reservation.id, payment, amount: Some(amount), to };
     let new = match move_credit(context.client(), &call, request).await {
         Ok(new) => new,
-        Err(PaymentFailure::Reservations(failure)) => return form.outcome(Err(failure)),
-        Err(PaymentFailure::Payments(failure)) => return form.outcome(Err(failure)),
+        Err(PaymentError::Reservations(failure)) => return form.outcome(Err(failure)),
+        Err(PaymentError::Payments(failure)) => return form.outcome(Err(failure)),
     };
     let number = BookingNumber::from(to).to_string();
     Ok(match card::outcome(context, &opened.desk.call, new).await.map(|new| new.status) {

@@ -10,7 +10,7 @@ use input::Input;
 use poem::{Response, Route, handler};
 use protocol::Timestamp;
 use serde::Serialize;
-use use_cases::payments::{PaymentFailure, pay_at_hotel};
+use use_cases::payments::{PaymentError, pay_at_hotel};
 
 use super::bill::Bill;
 use super::{MinorUnits, Opened, Posted, credit, refunds, void};
@@ -266,12 +266,12 @@ async fn record(
     let request = RecordPayment { reservation, method, amount, value_date, mode, invoice, payer };
     let payment = match pay_at_hotel(context.client(), &call, request).await {
         Ok(payment) => payment,
-        Err(PaymentFailure::Payments(Failure::Refused(_))) if must_ask => {
+        Err(PaymentError::Payments(Failure::Refused(_))) if must_ask => {
             form.fill("/excess", beyond.to_string());
             return Ok(None);
         }
-        Err(PaymentFailure::Reservations(failure)) => return form.outcome(Err(failure)),
-        Err(PaymentFailure::Payments(failure)) => return form.outcome(Err(failure)),
+        Err(PaymentError::Reservations(failure)) => return form.outcome(Err(failure)),
+        Err(PaymentError::Payments(failure)) => return form.outcome(Err(failure)),
     };
     Ok(match card::outcome(context, &desk.call, payment).await {
         Some(payment) if payment.status == PaymentStatus::Failed => {

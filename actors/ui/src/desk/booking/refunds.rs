@@ -9,7 +9,7 @@ use edge::post;
 use input::Input;
 use poem::{Response, Route, handler};
 use serde::Serialize;
-use use_cases::payments::{PaymentFailure, RefundChoice};
+use use_cases::payments::{PaymentError, RefundChoice};
 
 use super::Opened;
 use super::bill::{Bill, MayBeTicked, Tab, numbers};
@@ -137,8 +137,8 @@ async fn give_refund(opened: Opened) -> Result<Response, PageError> {
         let call = form.keyed(context, &opened.desk.call);
         let started = match use_cases::payments::refund(context.client(), &call, request, choice).await {
             Ok(refund) => Some(refund),
-            Err(PaymentFailure::Reservations(failure)) => opened.outcome(&mut form, Err(failure))?,
-            Err(PaymentFailure::Payments(failure)) => form.outcome(Err(failure))?,
+            Err(PaymentError::Reservations(failure)) => opened.outcome(&mut form, Err(failure))?,
+            Err(PaymentError::Payments(failure)) => form.outcome(Err(failure))?,
         };
         done = started.map(|_| text!(context.locale, "desk-amount-refunded", amount = opened.price(amount)));
     }
@@ -194,13 +194,13 @@ async fn settle(opened: Opened) -> Result<Response, PageError> {
 pub(super) fn report(
     opened: &Opened,
     tab: &Tab,
-    result: Result<(), PaymentFailure>,
+    result: Result<(), PaymentError>,
     done: &str,
 ) -> Result<Response, PageError> {
     let back = &opened.tab_href(tab.payer);
     match result {
         Ok(()) => Ok(opened.redirect_with(back, "", text!(opened.locale(), done))),
-        Err(PaymentFailure::Reservations(failure)) => opened.report_at(Err(failure), back),
-        Err(PaymentFailure::Payments(failure)) => opened.report_at(Err(failure), back),
+        Err(PaymentError::Reservations(failure)) => opened.report_at(Err(failure), back),
+        Err(PaymentError::Payments(failure)) => opened.report_at(Err(failure), back),
     }
 }
