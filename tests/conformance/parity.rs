@@ -16,6 +16,7 @@ const ONLY_AT_DESK: &[(&str, &str)] = &[
     ("JoinStaff", "the page of an invitation; the API has `registerUser` and `acceptInvitations`"),
     ("GetInvitation", "the page of an invitation"),
     ("RecordSecurityEntry", "is not sent: it is the content of an entry of the security log"),
+    ("KeepReply", "keeps the answer to a form; the API sends it through `api_types::first_value`"),
     ("GetDeskHotel", "`getHotel`, with the features that the menus show"),
     ("GetDay", "the lists of a day in one query; the API has an operation for each"),
     ("GetChartChanges", "keeps an open chart current; a client reads `getTapeChart` and the events"),

@@ -92,6 +92,15 @@ impl Log {
         })
     }
 
+    /// For openraft, which ends after an error and keeps only its text.
+    fn needed_entries(&self, from: u64, to: u64) -> io::Result<Vec<LogEntry>> {
+        self.entries(from, to).inspect_err(|error| {
+            if let Some(fault @ Fault::Corrupt(_)) = error.get_ref().and_then(|cause| cause.downcast_ref()) {
+                self.shared.stop(fault.into());
+            }
+        })
+    }
+
     fn stored_entries(&self, from: u64, to: u64) -> io::Result<Vec<LogEntry>> {
         let mut entries = Vec::new();
         let chunks = self.shared.log.read(&self.shared.group, from, to).map_err(io::Error::other)?;
@@ -167,12 +176,12 @@ impl RaftLogReader<Types> for Log {
             Bound::Excluded(to) => *to,
             Bound::Unbounded => u64::MAX,
         };
-        if from >= to { Ok(Vec::new()) } else { self.entries(from, to) }
+        if from >= to { Ok(Vec::new()) } else { self.needed_entries(from, to) }
     }
 
     /// As many entries as fit into a message, at least one.
     async fn limited_get_log_entries(&mut self, from: u64, to: u64) -> io::Result<Vec<LogEntry>> {
-        let mut entries = self.entries(from, to)?;
+        let mut entries = self.needed_entries(from, to)?;
         let mut bytes = 0;
         let fit = entries.iter().take_while(|entry| {
             let before = bytes;
@@ -197,7 +206,7 @@ impl RaftLogStorage<Types> for Log {
     async fn get_log_state(&mut self) -> io::Result<LogState<Types>> {
         let last_purged_log_id = self.purged()?;
         let last = match self.shared.log.last(&self.shared.group) {
-            Some(last) => self.entries(last, last + 1)?.pop().map(|entry| entry.log_id),
+            Some(last) => self.needed_entries(last, last + 1)?.pop().map(|entry| entry.log_id),
             None => None,
         };
         let last_log_id = last.max(last_purged_log_id);

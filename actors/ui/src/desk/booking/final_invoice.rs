@@ -7,7 +7,7 @@ use contracts::reservations::{Buyer, DeskAction, InvoiceGap, IssueInvoice, Payer
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::{Opened, Posted, invoice};
+use super::{Opened, invoice};
 use crate::desk::{actions, words};
 use crate::kit::{PageError, text};
 
@@ -78,7 +78,9 @@ pub(in crate::desk) async fn issue(opened: &Opened, done: &str) -> Result<Respon
 
 /// The action of the task for a missing invoice. With `anyway`, staff has chosen to do without the address of one payer.
 #[handler]
-pub(super) async fn issue_missing(Posted(opened): Posted) -> Result<Response, PageError> {
+pub(super) async fn issue_missing(opened: Opened) -> Result<Response, PageError> {
+    // Not keyed: the payers may differ in a later post, and one would then get the reply of another.
+    opened.context.check_form(&opened.fields)?;
     if opened.fields.has("anyway") {
         let payer = opened.tab()?.payer;
         return issue_to(&opened, &[payer], &opened.tab_href(payer), None, true).await;

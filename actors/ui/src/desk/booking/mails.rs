@@ -154,7 +154,7 @@ struct GuestLanguage {
 }
 
 #[handler]
-async fn change_language(Posted(opened): Posted) -> Result<Response, PageError> {
+async fn change_language(opened: Opened) -> Result<Response, PageError> {
     let GuestLanguage { language } = opened.button()?;
     let details = DetailsChange { language: Some(language), ..DetailsChange::default() };
     let command = UpdateReservation { details, ..UpdateReservation::new(opened.reservation.id) };

@@ -111,7 +111,13 @@ async fn announce(node: Arc<Node>) {
         if !due && !node.changes_members() {
             continue;
         }
-        let replicas = node.known_status();
+        let mut replicas = node.known_status();
+        // A node of release 0.1.0 would reject the whole announcement for this field.
+        let view = cluster.view();
+        let mut others = view.nodes.values().filter_map(|other| other.status.as_ref());
+        if others.any(|other| other.info.version == "0.1.0") {
+            replicas.iter_mut().for_each(|replica| replica.cause = None);
+        }
         // While a replica catches up, its progress is announced at every tick.
         let catching_up = replicas.iter().any(|replica| {
             replica.leader
