@@ -441,7 +441,7 @@ fn a_state_that_failed_can_be_reopened() {
     let disk = Disk::open(dir.path(), CACHE).unwrap();
     disk.reopen().unwrap();
     put(&disk, &[("a", "1")]);
-    assert!(matches!(disk.flush(), Err(Fault::Io(_))));
+    assert!(matches!(disk.flush(), Err(Fault::DiskFull(_))));
     assert!(disk.health().is_err() && disk.get(b"b").is_err() && disk.damage().is_none());
     std::fs::remove_file(&journal).unwrap();
     disk.reopen().unwrap();
