@@ -159,7 +159,7 @@ async fn a_timeout_after_the_charge_does_not_charge_twice() {
         (Operation::Retrieve, Fault::Down),
         (Operation::Any, Fault::Down),
     ] {
-        let world = World::new().await;
+        let world = World::with_timeout(Some(BANK_TIMEOUT)).await;
         let reservation = world.hold(1, euros(900));
         world.bank().faults().arm(operation, fault, 2);
         let payment = world.pay(reservation, "pm_card_visa").await;
@@ -260,7 +260,7 @@ async fn a_refund_is_made_once_whatever_fault_the_bank_has() {
         (Operation::Refund, Fault::Error),
         (Operation::ListRefunds, Fault::Down),
     ] {
-        let world = World::new().await;
+        let world = World::with_timeout(Some(BANK_TIMEOUT)).await;
         let payment = world.pay(world.hold(1, euros(900)), "pm_card_visa").await;
         // The bank repeats its error for an idempotency key, so a new key is used after five attempts.
         world.bank().faults().arm(operation, fault, 1);

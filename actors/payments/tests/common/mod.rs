@@ -23,7 +23,7 @@ use payments::{Bank, BankSettings, Mails, PaymentEffects, Payments};
 use protocol::Principal;
 use sandbox_bank::{Options, Running, Sandbox};
 
-/// The deadline of requests to the bank.
+/// The deadline of requests to the bank in the tests in which it hangs.
 pub const BANK_TIMEOUT: Duration = Duration::from_millis(400);
 
 pub fn guest() -> Principal {
@@ -406,13 +406,17 @@ pub struct World {
 
 impl World {
     pub async fn new() -> Self {
+        Self::with_timeout(None).await
+    }
+
+    pub async fn with_timeout(timeout: Option<Duration>) -> Self {
         let dir = tempfile::tempdir().expect("a directory");
         let bank = open(dir.path().join("bank")).await;
         let settings = BankSettings {
             base_url: bank.base_url.clone(),
             secret_key: bank.secret_key.clone(),
             sandbox: true,
-            timeout: Some(BANK_TIMEOUT),
+            timeout,
         };
         Self { bank: Some(bank), ..Self::with(dir, settings) }
     }
