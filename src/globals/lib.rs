@@ -53,8 +53,9 @@ pub fn start_logs() {
     }
 }
 
-/// The default filter. `mesh` logs peer connections, so the libraries need not.
-const DEFAULT_FILTER: &str = "warn,openraft=off,ractor_cluster=error";
+/// The default filter. `mesh` logs peer connections, so the libraries need not. Whenever a store opens, `lsm_tree` warns that
+/// its cache is too small for filters, which we pin outside the cache.
+const DEFAULT_FILTER: &str = "warn,openraft=off,ractor_cluster=error,lsm_tree::tree=error";
 
 /// Below the level info, ractor_cluster logs frames, which contain tokens. They are never logged.
 fn may_be_logged(what: &Metadata<'_>) -> bool {

@@ -23,6 +23,7 @@ use test_support::{Ran, TestServer};
 async fn is_opened(program: &Path, rules: &Value, recording: &Recording) {
     let files = recording.unpack();
     let (restore, data) = files.restore(program, &files.full_backup(), "full", &[]);
+    assert!(!restore.err.contains("WARN"), "{}", restore.err);
     restore.done();
     recording.assert_served_from(program, &data).await;
 
