@@ -87,3 +87,27 @@ async fn overlapping_closures_are_marked_and_a_stay_gets_all_nights_of_its_porta
         assert!(page.has(text), "{text}: {}", page.body);
     }
 }
+
+#[tokio::test]
+async fn an_address_is_shown_without_its_secret_and_needs_a_confirmation_for_a_second_room() {
+    const ADDRESS: &str = "localhost:1/listing/secret-4f7a.ics";
+    let (site, hotel) = (Site::start().await, gallery::hotel(0));
+    let room_type = site.as_administrator(GetManagedHotel { hotel }).await.hotel.room_types[0].id;
+    let rooms = ["7", "8"].map(|number| (number.to_owned(), room_type)).into();
+    let rooms = site.as_administrator(AddRooms { hotel, rooms }).await;
+    let (mut browser, path) = (site.browser(), format!("/desk/{hotel}/channels/feeds"));
+    sign_in(&mut browser, STAFF_EMAIL, &path).await;
+    let form = open(&mut browser, &path).await;
+    let mut add = async |room: usize, scheme: &str, more: &[(&str, &str)]| {
+        let (room, url) = (rooms[room].id.to_string(), format!("{scheme}://{ADDRESS}"));
+        let typed = [&[("room_id", &*room), ("channel", "Vrbo"), ("url", &url)], more].concat();
+        let page = submit(&mut browser, &form.body, "/feeds", &typed).await;
+        (page, site.as_administrator(ListFeeds { hotel }).await.len())
+    };
+    let (first, _) = add(0, "webcal", &[]).await;
+    let (second, count) = add(1, "https", &[]).await;
+    assert!(count == 1 && second.has("Room 7 already reads this address"), "{}", second.body);
+    assert!(second.has("name=\"is_shared\"") && !first.has("name=\"is_shared\""));
+    assert!(first.has("localhost…4f7a") && !first.has("secret-"), "{}", first.body);
+    assert_eq!(add(1, "https", &[("is_shared", "1")]).await.1, 2);
+}

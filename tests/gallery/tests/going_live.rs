@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use contracts::reservations::{GetManagedHotel, ManagedHotel, Precondition, PutHotel};
+use contracts::users::{Roles, SetRoles};
 use domain::{Hotel, PaymentDue, PaymentTerms};
 use gallery::{STAFF_EMAIL, Unconfigured};
 
@@ -11,10 +12,10 @@ use crate::desk_booking::{open, submit};
 use crate::site::Site;
 use crate::steps::sign_in;
 
-const ONLINE: &str = "Your hotel is online";
-const NOT_READY: &str = "not ready for online bookings";
+pub const ONLINE: &str = "Your hotel is online";
+pub const NOT_READY: &str = "not ready for online bookings";
 
-async fn change(site: &Site, edit: impl FnOnce(&mut Hotel)) {
+pub async fn change(site: &Site, edit: impl FnOnce(&mut Hotel)) {
     let ManagedHotel { mut hotel, version, .. } =
         site.as_administrator(GetManagedHotel { hotel: gallery::hotel(0) }).await;
     edit(&mut hotel);
@@ -22,19 +23,28 @@ async fn change(site: &Site, edit: impl FnOnce(&mut Hotel)) {
         .await;
 }
 
-fn set_terms(hotel: &mut Hotel, due: PaymentDue, percent: u8) {
+pub fn set_terms(hotel: &mut Hotel, due: PaymentDue, percent: u8) {
     for plan in hotel.room_types.iter_mut().flat_map(|room| &mut room.rate_plans) {
         plan.payment = PaymentTerms { due, percent, charge_days_before: None };
     }
 }
 
-async fn manager(site: &Site) -> Browser {
+pub async fn manager(site: &Site) -> Browser {
     let mut staff = site.browser();
     sign_in(&mut staff, STAFF_EMAIL, "/desk").await;
     staff
 }
 
-async fn desk(staff: &mut Browser, path: &str) -> Seen {
+/// The manager as an administrator too.
+pub async fn owner(site: &Site) -> Browser {
+    let roles = Roles { administrator: true, ..Roles::default() };
+    let kept_hotels = vec![gallery::hotel(0)];
+    site.as_administrator(SetRoles { email: STAFF_EMAIL.into(), roles, kept_hotels, expect: None }).await;
+    site.tick().await;
+    manager(site).await
+}
+
+pub async fn desk(staff: &mut Browser, path: &str) -> Seen {
     open(staff, &format!("/desk/{}{path}", gallery::hotel(0))).await
 }
 

@@ -26,10 +26,24 @@ async fn send(
     answers: &[(&str, &str)],
     import: &str,
 ) -> Seen {
+    send_file(browser, path, page, FILE, answers, import).await
+}
+
+async fn send_file(
+    browser: &mut Browser,
+    path: &str,
+    page: &Seen,
+    file: &str,
+    answers: &[(&str, &str)],
+    import: &str,
+) -> Seen {
     let part = |name: &str, value: &str| {
         format!("--part\r\nContent-Disposition: form-data; name=\"{name}\"\r\n\r\n{value}\r\n")
     };
-    let mut body = part("csrf", &page.hidden("csrf")) + &part("file", FILE) + &part("import", import);
+    let mut body = part("csrf", &page.hidden("csrf")) + &part("file", file) + &part("import", import);
+    if page.has("name=\"known\"") {
+        body += &part("known", &page.hidden("known"));
+    }
     for nth in (0..).take_while(|nth| page.has(&format!("answers.{nth}.subject"))) {
         let [subject, value] = ["subject", "value"].map(|name| format!("answers.{nth}.{name}"));
         let options = page.body.split_once(&value).unwrap().1.split_once("</select>").unwrap().0;
@@ -127,5 +141,25 @@ async fn staff_decides_about_a_row_that_resembles_a_booking_of_a_portal() {
     for (answer, text) in [("skip", "already come from a portal"), ("new", "Import 1 reservation")] {
         let preview = send(browser, path, &page, &[(subject.as_str(), answer)], "").await;
         assert!(preview.has(text), "{text}: {}", preview.body);
+    }
+}
+
+#[tokio::test]
+async fn a_double_click_reports_the_new_reservations_and_their_overbooking_both_times() {
+    const FIRST: &str = "Booking number,Name,Check-in,Check-out,Room type,Adults,Total,Source,Status
+1,Jo Roe,2025-04-01,2025-04-03,Family room,2,200,Phone,confirmed";
+    let site = Site::start().await;
+    let (browser, path) = (&mut site.browser(), &format!("/desk/{}/import", gallery::hotel(0)));
+    sign_in(browser, STAFF_EMAIL, path).await;
+    let longer = format!("{FIRST}\n2,Al Poe,2025-04-02,2025-04-05,Family room,2,300,Phone,confirmed");
+    for (file, overbooks) in [(FIRST, false), (&longer, true)] {
+        let page = open(browser, path).await;
+        let preview = send_file(browser, path, &page, file, &[], "").await;
+        assert!(preview.has("Import 1 reservation"), "{}", preview.body);
+        for click in 1..=2 {
+            let done = send_file(browser, path, &preview, file, &[], "1").await;
+            let said = (done.has("1 reservation imported."), done.has("Some nights are overbooked"));
+            assert_eq!(said, (true, overbooks), "click {click}");
+        }
     }
 }

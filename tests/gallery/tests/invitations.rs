@@ -2,13 +2,14 @@
 
 use contracts::HotelRole;
 use contracts::reservations::{GetManagedHotel, Precondition, PutHotel};
-use contracts::users::{InviteStaff, RevokeInvitation, VerifyPassword};
+use contracts::users::{InviteStaff, ListStaff, RevokeInvitation, SetStaffRole, VerifyPassword};
 use domain::HotelId;
 use gallery::{EMAIL, PASSWORD, STAFF_EMAIL};
 use poem::http::StatusCode;
 use test_support::Mail;
 
 use crate::browser::{Browser, Seen, assert_well_formed};
+use crate::desk_booking::{open, submit};
 use crate::site::{Site, URL};
 use crate::steps::sign_in;
 
@@ -95,4 +96,65 @@ async fn a_forged_revoked_or_replaced_invitation_is_refused() {
     site.tick().await;
     invite(&site, NEW).await;
     assert_eq!(accept(&mut browser, &page, CHOSEN).await.status, StatusCode::GONE);
+}
+
+/// A new colleague, who then gets this role.
+async fn colleague(site: &Site, role: HotelRole) -> SetStaffRole {
+    let (hotel, mut browser) = (gallery::hotel(0), site.browser());
+    let page = browser.get(&invite(site, NEW).await.1).await;
+    accept(&mut browser, &page, CHOSEN).await;
+    let members = site.as_administrator(ListStaff { hotel }).await.members;
+    let user = members.iter().find(|member| member.email == NEW).unwrap().user;
+    site.as_administrator(SetStaffRole { hotel, user, role }).await;
+    site.tick().await;
+    SetStaffRole { hotel, user, role }
+}
+
+/// The page of the open invitation of the new colleague.
+async fn open_invitation(site: &Site, browser: &mut Browser) -> Option<Seen> {
+    for mail in test_support::read_mails(site.mails()).iter().filter(|mail| mail.to.contains(NEW)) {
+        let mut links = mail.text.lines().filter_map(|line| line.strip_prefix(URL));
+        let Some(link) = links.find(|link| link.starts_with("/desk/join")) else { continue };
+        let page = browser.get(link).await;
+        if page.status == StatusCode::OK {
+            return Some(page);
+        }
+    }
+    None
+}
+
+async fn role_of_colleague(site: &Site) -> HotelRole {
+    let members = site.as_administrator(ListStaff { hotel: gallery::hotel(0) }).await.members;
+    members.iter().find(|member| member.email == NEW).unwrap().role
+}
+
+#[tokio::test]
+async fn a_member_who_accepts_another_role_has_it_unless_a_manager_has_decided_since() {
+    let site = Site::start().await;
+    let (mut browser, decision) = (site.browser(), colleague(&site, HotelRole::Receptionist).await);
+    let invitation = |role| InviteStaff { hotel: decision.hotel, email: NEW.into(), role };
+    site.as_administrator(invitation(HotelRole::RevenueManager)).await;
+    let page = open_invitation(&site, &mut browser).await.unwrap();
+    assert!(page.has("Your role: Revenue manager"), "{}", page.body);
+    accept(&mut browser, &page, "").await;
+    assert_eq!(role_of_colleague(&site).await, HotelRole::RevenueManager);
+
+    site.tick().await;
+    site.as_administrator(invitation(HotelRole::Manager)).await;
+    site.as_administrator(decision).await;
+    assert!(open_invitation(&site, &mut browser).await.is_none());
+}
+
+#[tokio::test]
+async fn a_manager_cannot_invite_herself_to_another_role() {
+    let site = Site::start().await;
+    let staff = format!("/desk/{}/staff", colleague(&site, HotelRole::Manager).await.hotel);
+    let mut browser = site.browser();
+    let page = browser.get("/sign-in").await;
+    submit(&mut browser, &page.body, "/sign-in", &[("email", NEW), ("password", CHOSEN), ("next", &staff)])
+        .await;
+    let page = open(&mut browser, &staff).await;
+    let page = submit(&mut browser, &page.body, "/staff", &[("email", NEW), ("role", "housekeeper")]).await;
+    assert!(page.has("your own role"), "{}", page.body);
+    assert!(open_invitation(&site, &mut browser).await.is_none());
 }

@@ -1,14 +1,15 @@
 //! The calendar of rates at the desk.
 
 use contracts::reservations::{
-    CalendarChange, GetCalendar, GetHotel, GetHotelTime, GetOffers, Nights, SetCalendar,
+    CalendarChange, GetCalendar, GetHotel, GetHotelTime, GetOffers, ListCalendarChanges, Nights, SetCalendar,
 };
 use domain::{Date, StayDates};
 use gallery::STAFF_EMAIL;
 
-use crate::browser::assert_well_formed;
+use crate::browser::{Browser, Seen, assert_well_formed};
 use crate::desk_booking::{open, submit};
-use crate::site::Site;
+use crate::going_live::{desk, manager};
+use crate::site::{Site, TODAY};
 use crate::steps::sign_in;
 
 #[tokio::test]
@@ -93,4 +94,60 @@ async fn a_change_since_the_preview_is_not_overwritten_however_many_have_followe
         assert_eq!(nights[0].1.min_stay, expected);
         seen = browser.get(&path).await.hidden("seen");
     }
+}
+
+/// The fields that the page's form sends, without its days of the week.
+fn fields_of(page: &Seen) -> Vec<(&str, &str)> {
+    fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
+        tag.split_once(&format!(" {name}=\""))?.1.split('"').next()
+    }
+    let form = page.body.split_once("id=\"edit\"").unwrap().1.split_once("</form>").unwrap().0;
+    let inputs = form.split("<input").skip(1).filter_map(|input| input.split('>').next());
+    let inputs = inputs.filter(|tag| attribute(tag, "type") != Some("checkbox"));
+    inputs.filter_map(|tag| attribute(tag, "name").zip(attribute(tag, "value"))).collect()
+}
+
+/// Sends the page's form, in which `typed` replaces fields.
+async fn save(browser: &mut Browser, page: &Seen, typed: &[(&str, &str)]) -> Seen {
+    let csrf = page.hidden("csrf");
+    let fields = [typed, &fields_of(page), &[("csrf", &csrf)]].concat();
+    browser.post(&format!("/desk/{}/rates", gallery::hotel(0)), &fields).await
+}
+
+#[tokio::test]
+async fn a_double_click_raises_a_price_once_and_the_page_stays_with_its_room_type() {
+    let (site, hotel) = (Site::start().await, gallery::hotel(0));
+    let room_type = site.as_partner(GetHotel { hotel }).await.room_types[1].id;
+    let nights = Nights { from: TODAY, to: TODAY };
+    let price = async || site.as_administrator(GetCalendar { hotel, room_type, nights }).await[0].2[0].1;
+    let (mut browser, before) = (manager(&site).await, price().await);
+    let page = desk(&mut browser, &format!("/rates?room={room_type}")).await;
+    for _ in 0..2 {
+        let saved = save(&mut browser, &page, &[("prices.0.price", "+10"), ("weekday", "0")]).await;
+        let next = browser.follow(&saved).await;
+        assert!(next.has("has been updated") && !next.has("would change"), "{}", next.body);
+        assert_eq!(price().await, before + 1_000);
+    }
+    let saved = save(&mut browser, &page, &[("prices.0.price", "+10"), ("weekday", "0")]).await;
+    let page = browser.follow(&saved).await;
+    let later = page.body.split_once("\" rel=\"next\"").unwrap().0.rsplit('?').next().unwrap();
+    let later = desk(&mut browser, &format!("/rates?{}", later.replace("&amp;", "&"))).await;
+    let undone = submit(&mut browser, &page.body, "/rates/undo", &[]).await;
+    for (step, page) in [("saved", page), ("later", later), ("undone", undone)] {
+        assert!(page.has("<h2>Change Double room under the roof"), "{step}");
+    }
+}
+
+#[tokio::test]
+async fn nights_that_are_over_and_a_week_without_days_are_not_saved() {
+    let (site, hotel) = (Site::start().await, gallery::hotel(0));
+    let mut browser = manager(&site).await;
+    let page = desk(&mut browser, "/rates").await;
+    let typed = [("min_stay", "2"), ("first", "2024-06-01"), ("last", "2024-06-30"), ("weekday", "0")];
+    let past = save(&mut browser, &page, &typed).await;
+    let no_day = save(&mut browser, &page, &typed[..1]).await;
+    assert_eq!(site.as_administrator(ListCalendarChanges { hotel, limit: 8 }).await, []);
+    assert!(past.has("This night is over"), "{}", past.body);
+    assert!(no_day.has("Choose at least one day"), "{}", no_day.body);
+    assert!(!desk(&mut browser, "/rates?from=2024-06-01").await.has("aria-invalid"));
 }

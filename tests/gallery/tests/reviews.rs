@@ -1,0 +1,30 @@
+//! A hotel's reviews at the desk.
+
+use contracts::search::{AddReview, ModerateReview, ReviewText};
+use domain::{ReservationId, ReviewId};
+use protocol::Timestamp;
+
+use crate::desk_booking::open;
+use crate::going_live::owner;
+use crate::site::{Site, TODAY};
+
+#[tokio::test]
+async fn a_review_that_waits_for_its_check_is_counted_at_its_hotel() {
+    let site = Site::start().await;
+    let mut staff = owner(&site).await;
+    let (hotel, reservation) = (gallery::hotel(1), ReservationId(3));
+    let content =
+        ReviewText { rating: 4, title: String::new(), text: "Thin walls.".into(), author: "Ada".into() };
+    let at = Timestamp::wall_clock();
+    site.as_reservations(AddReview { reservation, hotel, stayed_until: TODAY, content, at }).await;
+    let path = format!("/desk/{hotel}/reviews");
+    let page = open(&mut staff, &path).await;
+    assert!(page.has("1 review is waiting") && !page.has("no reviews yet"), "{}", page.body);
+    assert!(!page.has("Thin walls") && page.has("href=\"/desk/reviews\""), "{}", page.body);
+    assert!(!open(&mut staff, &format!("/desk/{}/reviews", gallery::hotel(0))).await.has("is waiting"));
+
+    let review = ReviewId::of_stay(reservation);
+    site.as_administrator(ModerateReview { review, rejected_because: None }).await;
+    let page = open(&mut staff, &path).await;
+    assert!(page.has("Thin walls") && !page.has("is waiting"), "{}", page.body);
+}
