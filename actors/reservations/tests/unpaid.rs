@@ -1,8 +1,8 @@
 //! Bookings for which nothing is due now: the code that proves a visitor's address, and the limits.
 
 use contracts::reservations::{
-    Awaited, Configure, Confirm, EmailCheck, EmailCode, Guest, Refusal, RequestReason, Reservation, Settings,
-    Status, UnpaidLimit, UpdateReservation,
+    Awaited, Configure, Confirm, EmailCheck, EmailCode, GetHotel, GetManagedHotel, Guest, Precondition,
+    PutHotel, Refusal, RequestReason, Reservation, Settings, Status, UnpaidLimit, UpdateReservation,
 };
 use protocol::Principal;
 use reservations::{Effect, Occasion};
@@ -177,6 +177,25 @@ fn bookings_without_a_card_get_half_of_the_rooms() {
     assert_eq!(change(&bench, &eve, &later, nights(DAY, 1), 1), Err(Refusal::TooManyUnpaidRooms));
     cancel(&bench, &ann, first.id).unwrap();
     change(&bench, &eve, &later, nights(DAY, 1), 1).unwrap();
+}
+
+#[test]
+fn a_hotel_s_own_share_replaces_the_server_s_and_raising_it_needs_a_recent_sign_in() {
+    let bench = open_with(hotel_with(AT_HOTEL));
+    let settings = Settings { unguaranteed_rooms_percent: 65, ..Settings::default() };
+    bench.call(&administrator(), Configure { slot: hotel().id.slot(), settings }).unwrap();
+    let is_booked = |email| visit(&bench, email, DAY).1.status() == Status::Confirmed;
+    assert!(is_booked("ann@example.org"));
+    for (share, is_raised) in [(Some(60), false), (None, true), (Some(65), false), (Some(100), true)] {
+        let stored = bench.call(&staff(hotel().id), GetManagedHotel { hotel: hotel().id }).unwrap().hotel;
+        let changed = domain::Hotel { unguaranteed_rooms_percent: share, ..stored };
+        let put = PutHotel { hotel: changed, expect: Precondition::None, rooms: Vec::new() };
+        assert_eq!(bench.needs_recent_sign_in(&staff(hotel().id), put), is_raised, "{share:?}");
+        change_hotel(&bench, |hotel| hotel.unguaranteed_rooms_percent = share).unwrap();
+    }
+    assert!(is_booked("bob@example.org"));
+    let public = bench.call(&Principal::anonymous(), GetHotel { hotel: hotel().id }).unwrap();
+    assert_eq!(public.unguaranteed_rooms_percent, None);
 }
 
 #[test]

@@ -162,7 +162,8 @@ pub struct Reservations {
     pub guest_unpaid_rooms_max: u32,
     /// The same for the nights of these rooms together.
     pub guest_unpaid_room_nights_max: u32,
-    /// The share of a property's rooms that visitors may book for a night with neither a payment nor a card, in percent.
+    /// The share of a property's rooms that visitors may book for a night with neither a payment nor a card, in percent, unless
+    /// the property has a share of its own.
     pub unguaranteed_rooms_percent: u8,
     /// Guests get one mail, a day after departure, that invites them to review their stay.
     pub review_invitations: bool,

@@ -14,6 +14,9 @@ pub(crate) fn audit_settings(turn: &mut Turn<'_>, old: &Hotel, new: &Hotel) {
         (Some(was), Some(is)) => is > was,
         (was, is) => was != is && is != Some(0),
     };
+    let settings = super::settings(turn);
+    let risks_more =
+        charges_more || settings.unguaranteed_percent_at(new) > settings.unguaranteed_percent_at(old);
     let gives_away = |promotion: &Promotion| {
         let halves = |price: i64| is_given_away(price, promotion.change.apply(price, 2, new.currency));
         !old.promotions.contains(promotion) && new.room_types.iter().filter_map(lowest_price).any(halves)
@@ -23,8 +26,7 @@ pub(crate) fn audit_settings(turn: &mut Turn<'_>, old: &Hotel, new: &Hotel) {
         old.currency == new.currency
             && before.zip(lowest_price(room_type)).is_some_and(|(was, is)| is_given_away(was, is))
     };
-    if destroys || charges_more || new.promotions.iter().any(gives_away) || new.room_types.iter().any(is_cut)
-    {
+    if destroys || risks_more || new.promotions.iter().any(gives_away) || new.room_types.iter().any(is_cut) {
         audit(turn, new.id);
     }
 }

@@ -182,6 +182,10 @@ pub struct Hotel {
     /// Whether nights for which `taxes` has no VAT are meant to have none. Otherwise such nights are a task, and get no automatic invoice.
     #[input(sparse, kept)]
     pub without_vat: bool,
+    /// The percentage of its rooms on a night that visitors can book with neither a payment nor a card. Absent: the server's setting of
+    /// this name, 50 by default. Raising it needs a recent sign-in. Only its staff is shown it.
+    #[input(Option<Int<0, 100>>, kept)]
+    pub unguaranteed_rooms_percent: Option<u8>,
 }
 
 /// Whether a hotel records payments in cash: `on` or `off`.
@@ -205,6 +209,11 @@ impl Hotel {
     pub const ARTICLES_MAX: usize = 60;
     pub const PAYMENT_METHODS_MAX: usize = 20;
 
+    /// The number of rooms in the room types that are on sale.
+    pub fn rooms_on_sale(&self) -> u64 {
+        self.room_types.iter().filter(|one| one.active).map(|one| u64::from(one.rooms)).sum()
+    }
+
     /// See [`Self::cash_payments`].
     pub const fn takes_cash(&self) -> bool {
         matches!(self.cash_payments, CashPayments::On)
@@ -218,6 +227,7 @@ impl Hotel {
         self.mail_texts.clear();
         self.acknowledged_uncertified.clear();
         self.emergency_list_time = None;
+        self.unguaranteed_rooms_percent = None;
         self.accounting = Accounting::default();
         for plan in self.room_types.iter_mut().flat_map(|room_type| &mut room_type.rate_plans) {
             plan.active &= !plan.is_private;

@@ -203,7 +203,7 @@ pub(in crate::booking) fn check(
 
 /// The most rooms of a hotel that one network holds at once.
 fn network_rooms_max(turn: &Turn<'_>, hotel: HotelId) -> u32 {
-    let half = super::unpaid::rooms_on_sale(turn, hotel).unwrap_or(0) / 2;
+    let half = crate::frame::hotel(turn, hotel).map_or(0, |hotel| hotel.rooms_on_sale()) / 2;
     u32::try_from(half).unwrap_or(u32::MAX).max(NETWORK_ROOMS_MIN)
 }
 

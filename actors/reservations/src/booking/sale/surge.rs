@@ -55,7 +55,7 @@ pub(in crate::booking) fn watch(
     let since = now.plus_secs(-WINDOW_SECS);
     let recent = rows.iter().filter(|(_, row)| belongs(row, since));
     let nights: Vec<u64> = recent.map(|(_, row)| u64::from(row.room_nights)).collect();
-    let rooms = unpaid::rooms_on_sale(turn, hotel).unwrap_or_default();
+    let rooms = frame::hotel(turn, hotel).map_or(0, |hotel| hotel.rooms_on_sale());
     if nights.len() as u64 >= rooms.max(BOOKINGS_MIN)
         || nights.iter().sum::<u64>() >= (rooms * HOTEL_NIGHTS_MAX).max(ROOM_NIGHTS_MIN)
     {

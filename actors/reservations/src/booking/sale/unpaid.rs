@@ -1,8 +1,8 @@
 //! Limits on bookings for which visitors pay nothing in advance, so that nobody can fill a hotel for free.
 //!
 //! Each guest may have a limited number of unpaid rooms and room nights at a hotel. Email addresses are easy
-//! to create, so all bookings without a card together are also limited to a share of the hotel's rooms. One network gets half of that
-//! share, so that it cannot lock the others out, and a limited number of room nights. Of 12 rooms, 6 can be booked without a card on a
+//! to create, so all bookings without a card together are also limited to a share of its rooms that the hotel sets. One network gets half of
+//! it, so that it cannot lock the others out, and a limited number of room nights. Of 12 rooms, 6 can be booked without a card on a
 //! night, and 3 of them from one network, for 120 room nights in all. Bookings by partners and staff are exempt.
 
 use std::collections::BTreeMap;
@@ -185,13 +185,6 @@ pub(super) fn upcoming(turn: &Turn<'_>, hotel: HotelId, today: Date) -> Vec<Entr
     turn.scan_after(&UNPAID, &(hotel,), &(hotel, today, ReservationId(u128::MAX)), usize::MAX)
 }
 
-/// The number of a hotel's rooms that are on sale.
-pub(super) fn rooms_on_sale(turn: &Turn<'_>, hotel: HotelId) -> Option<u64> {
-    let room_types = turn.get(&HOTELS, &hotel)?.hotel.room_types;
-    let on_sale = room_types.iter().filter(|room_type| room_type.active);
-    Some(on_sale.map(|room_type| u64::from(room_type.rooms)).sum())
-}
-
 /// The limit that a reservation exceeds after a further payment of `paid` minor units, counted together with the others that end after
 /// the business date `today`.
 pub(in crate::booking) fn exceeded(
@@ -224,12 +217,11 @@ pub(in crate::booking) fn exceeded(
     if own.unguaranteed_rooms == 0 {
         return None;
     }
-    let all = rooms_on_sale(turn, hotel)?;
-    let percent = u64::from(settings.unguaranteed_rooms_percent);
-    let most = (all * percent / 100).max(percent.min(1));
+    let hotel = turn.get(&HOTELS, &hotel)?.hotel;
+    let (all, most) = (hotel.rooms_on_sale(), settings.unguaranteed_rooms_max(&hotel));
     let stay = StayDates::new(own.check_in, check_out).ok()?;
     // Whether these rooms and those of `rows` are more than `most` on any night.
-    let exceeds = |rows: &[Entry], most: u64| {
+    let exceeds = |rows: &[Entry], most: Option<u64>| {
         let rooms_on = |night: Date| {
             let rows = rows.iter().filter(|((_, end, _), other)| (other.check_in..*end).contains(&night));
             rows.map(|(_, other)| other)
@@ -237,7 +229,7 @@ pub(in crate::booking) fn exceeded(
                 .map(|row| u64::from(row.unguaranteed_rooms))
                 .sum::<u64>()
         };
-        percent < 100 && stay.nights().any(|night| rooms_on(night) > most)
+        most.is_some_and(|most| stay.nights().any(|night| rooms_on(night) > most))
     };
     if exceeds(&others, most) {
         return Some(UnpaidLimit::OfHotel);
@@ -248,6 +240,7 @@ pub(in crate::booking) fn exceeded(
     let room_nights: u64 =
         others.iter().map(|(_, row)| row).chain([&own]).map(|row| u64::from(row.room_nights)).sum();
     let of_guests = u64::from(settings.guest_unpaid_room_nights_max) * u64::from(NETWORK_NIGHTS_FACTOR);
-    let is_over = room_nights > of_guests.max(all * HOTEL_NIGHTS_MAX) || exceeds(&others, most.div_ceil(2));
+    let is_over = room_nights > of_guests.max(all * HOTEL_NIGHTS_MAX)
+        || exceeds(&others, most.map(|most| most.div_ceil(2)));
     is_over.then_some(UnpaidLimit::OfHotel)
 }

@@ -45,13 +45,26 @@ pub struct Settings {
     /// paying.
     pub guest_unpaid_rooms_max: u32,
     /// The maximum percentage of a hotel's rooms on a night that visitors can book with neither a payment nor
-    /// a card. One room is always allowed, unless the percentage is 0.
+    /// a card. One room is always allowed, unless the percentage is 0. A hotel can [have its own](Self::unguaranteed_percent_at).
     pub unguaranteed_rooms_percent: u8,
     /// Like `guest_unpaid_rooms_max`, but for the total number of room nights.
     pub guest_unpaid_room_nights_max: u32,
     /// The maximum number of room nights of a visitor's hold. Within a day, an IP address can hold one and a half times as many at a hotel
     /// without paying for them.
     pub address_hotel_room_nights_max: u32,
+}
+
+impl Settings {
+    /// The percentage of rooms that this hotel sells with neither a payment nor a card.
+    pub fn unguaranteed_percent_at(&self, hotel: &domain::Hotel) -> u8 {
+        hotel.unguaranteed_rooms_percent.unwrap_or(self.unguaranteed_rooms_percent)
+    }
+
+    /// The same as a number of rooms on a night. `None` if there is no limit.
+    pub fn unguaranteed_rooms_max(&self, hotel: &domain::Hotel) -> Option<u64> {
+        let percent = u64::from(self.unguaranteed_percent_at(hotel));
+        (percent < 100).then(|| (hotel.rooms_on_sale() * percent / 100).max(percent.min(1)))
+    }
 }
 
 impl Default for Settings {

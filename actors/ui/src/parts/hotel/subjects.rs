@@ -25,7 +25,7 @@ const SUBJECTS: [(&str, &[&str]); 8] = [
     ),
     ("register", &["guest_register"]),
     ("seasons", &["seasons"]),
-    ("terms", &["cancellation_policies", "payment_terms", "transfer_days"]),
+    ("terms", &["cancellation_policies", "payment_terms", "transfer_days", "unguaranteed_rooms_percent"]),
     ("promotions", &["promotions"]),
     ("payment-methods", &["payment_methods", "cash_step_amount"]),
     ("invoicing", &["vat_id", "invoicing"]),
