@@ -4,6 +4,7 @@ pub(crate) mod door_access;
 pub(crate) mod emergency_list;
 pub(crate) mod head_counts;
 pub(crate) mod night_audit;
+mod online_sales;
 mod sums;
 pub(crate) mod trees;
 

@@ -181,5 +181,6 @@ fn audit(view: &View<'_>, hotel: &Hotel, reader: &mut Reader<'_>) -> NightAudit 
         loss,
         untaxed_from: hotel.untaxed_from(today).filter(|_| hotel.active),
         missing_doors: hotel.room_types.iter().filter(|one| one.active).filter_map(lacks_doors).collect(),
+        online_sales: super::online_sales::of_hotel(view, hotel),
     }
 }

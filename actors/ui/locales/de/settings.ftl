@@ -411,5 +411,9 @@ settings-field-after-departure-hint = Wird am Tag danach gesendet.
 settings-field-without-vat = Auf Nächte ohne Eintrag in dieser Liste fällt keine Umsatzsteuer an
 desk-untaxed = Ab { $date } fehlt eine Umsatzsteuer. Tragen Sie unter Steuern den Satz ein, oder geben Sie an, dass keine anfällt. Nächte ohne Umsatzsteuer erhalten bis dahin keine automatische Rechnung.
 desk-tasks-settings = Einstellungen
+desk-share-reached = Ihre Grenze für Zimmer ohne Karte ist erreicht: { $count ->
+    [one] { $first }
+   *[other] in { $count } Nächten, zuerst am { $first }
+    }.
 desk-missing-doors = { $name }: { $rooms } Zimmer sind im Verkauf, aber nummeriert sind nur { $doors }. Ergänzen Sie die übrigen, oder senken Sie die Anzahl.
 desk-rooms-on-sale = { $name }: { $rooms } im Verkauf, { $doors } mit Nummer. Die Anzahl steht unter Zimmertypen.

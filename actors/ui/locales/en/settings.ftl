@@ -411,5 +411,9 @@ settings-field-after-departure-hint = Sent on the next day.
 settings-field-without-vat = No VAT is due on nights that have none in this list
 desk-untaxed = A VAT is missing from { $date }. Under Taxes, enter the rate, or say that none is due. Nights without a VAT get no automatic invoice until then.
 desk-tasks-settings = Settings
+desk-share-reached = Your limit of rooms without a card is reached on { $count ->
+    [one] { $first }
+   *[other] { $count } nights, first on { $first }
+    }.
 desk-missing-doors = { $name }: { $rooms } rooms are on sale, but the numbered rooms are only { $doors }. Add the others, or lower the count.
 desk-rooms-on-sale = { $name }: { $rooms } on sale, { $doors } numbered. The count is under Room types.

@@ -389,5 +389,9 @@ settings-field-after-departure-hint = Se envía al día siguiente.
 settings-field-without-vat = Las noches sin IVA en esta lista no llevan IVA
 desk-untaxed = Falta un IVA desde { $date }. En Impuestos, indique el tipo o que no se aplica ninguno. Hasta entonces, las noches sin IVA no reciben factura automática.
 desk-tasks-settings = Ajustes
+desk-share-reached = Se ha alcanzado su límite de habitaciones sin tarjeta { $count ->
+    [one] el { $first }
+   *[other] en { $count } noches, la primera el { $first }
+    }.
 desk-missing-doors = { $name }: hay { $rooms } habitaciones a la venta, pero solo { $doors } con número. Añada las demás o reduzca la cantidad.
 desk-rooms-on-sale = { $name }: { $rooms } a la venta, { $doors } con número. La cantidad está en Tipos de habitación.

@@ -389,5 +389,9 @@ settings-field-after-departure-hint = Envoyé le lendemain.
 settings-field-without-vat = Les nuits sans TVA dans cette liste n’y sont pas soumises
 desk-untaxed = Il manque une TVA à partir de { $date }. Sous Taxes, saisissez le taux, ou indiquez qu’aucune n’est due. D’ici là, les nuits sans TVA n’ont pas de facture automatique.
 desk-tasks-settings = Paramètres
+desk-share-reached = Votre limite de chambres sans carte est atteinte { $count ->
+    [one] le { $first }
+   *[other] pour { $count } nuits, dont la première est le { $first }
+    }.
 desk-missing-doors = { $name } : { $rooms } chambres sont en vente, mais seulement { $doors } avec un numéro. Ajoutez les autres, ou réduisez leur nombre.
 desk-rooms-on-sale = { $name } : { $rooms } en vente, { $doors } avec un numéro. Le nombre se règle sous Types de chambre.

@@ -378,5 +378,9 @@ settings-field-after-departure-hint = Inviato il giorno dopo.
 settings-field-without-vat = Le notti senza IVA in questo elenco non sono soggette a IVA
 desk-untaxed = Da { $date } manca un’aliquota IVA. In Imposte inserisca l’aliquota, o indichi che non è dovuta. Fino ad allora le notti senza IVA non ricevono fatture automatiche.
 desk-tasks-settings = Impostazioni
+desk-share-reached = Il Suo limite di camere senza carta è raggiunto per { $count ->
+    [one] { $first }
+   *[other] { $count } notti, a partire da { $first }
+    }.
 desk-missing-doors = { $name }: sono in vendita { $rooms } camere, ma solo { $doors } con un numero. Aggiungi le altre o riduci la quantità.
 desk-rooms-on-sale = { $name }: { $rooms } in vendita, { $doors } con numero. La quantità è in Tipi di camera.

@@ -389,5 +389,9 @@ settings-field-after-departure-hint = Enviado no dia seguinte.
 settings-field-without-vat = As noites sem IVA nesta lista não estão sujeitas a IVA
 desk-untaxed = Falta um IVA a partir de { $date }. Em Impostos, indique a taxa, ou que nenhuma é devida. Até lá, as noites sem IVA não recebem fatura automática.
 desk-tasks-settings = Definições
+desk-share-reached = O seu limite de quartos sem cartão foi atingido em { $count ->
+    [one] { $first }
+   *[other] { $count } noites, a primeira em { $first }
+    }.
 desk-missing-doors = { $name }: há { $rooms } quartos à venda, mas só { $doors } com número. Acrescente os outros ou reduza a quantidade.
 desk-rooms-on-sale = { $name }: { $rooms } à venda, { $doors } com número. A quantidade está em Tipos de quarto.

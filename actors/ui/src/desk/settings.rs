@@ -113,7 +113,7 @@ struct GoingLivePage {
 template!(GoingLivePage, "desk/going-live.html");
 
 async fn going_live(Settings { mut context, desk, .. }: Settings) -> Result<Response, PageError> {
-    let readiness = Readiness::of(&context, &desk.hotel).await?;
+    let readiness = Readiness::of(&context, &desk.call, &desk.hotel).await?;
     let title = text!(context.locale, readiness.verdict());
     desk.show(&mut context, Section::Hotel, &title, &GoingLivePage { readiness })
 }

@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use contracts::channels::{ConnectionState, GetConnection};
 use contracts::payments::{FindingDetails, GetHotelBank, ListHotelFindings};
-use contracts::reservations::{AuditTask, Day, NightAudit, Nights, Overbooking};
+use contracts::reservations::{AuditTask, Day, NightAudit, Nights, Overbooking, Unsold};
 use contracts::{HotelRole, scope};
-use domain::{Date, HotelId};
+use domain::{Date, HotelId, RoomTypeId};
 use group::{Call, Client, Failure};
 use serde::Serialize;
 use tokio::time::Instant;
@@ -16,7 +16,8 @@ use super::day_rows::{Lists, StayList, TaskKind};
 use super::findings::{self, ShownFinding};
 use super::lost_period::{self, Checklist};
 use super::words;
-use crate::kit::PageError;
+use crate::kit::{PageError, format, text};
+use crate::parts::readiness::SalesObstacle;
 
 /// The longest wait for `payments` and `channels`. Guests can be checked in without them.
 const WAIT_MAX: Duration = Duration::from_secs(1);
@@ -93,6 +94,8 @@ impl OtherTasks {
             + usize::from(audit.loss.is_some())
             + usize::from(audit.untaxed_from.is_some())
             + audit.missing_doors.len()
+            + unsold(audit).count()
+            + usize::from(!audit.online_sales.nights_at_limit.is_empty())
             + usize::from(!audit.surge.is_empty())
             + usize::from(self.has_failing_stripe)
             + usize::from(self.has_failing_connection)
@@ -109,6 +112,7 @@ pub(super) struct Tasks {
     untaxed_from: Option<Date>,
     /// Each room type that sells more rooms than it has numbered: its name, and the two numbers.
     missing_doors: Vec<(String, u32, u32)>,
+    sales_obstacles: Vec<SalesObstacle>,
     /// The number of bookings in a surge.
     surge: usize,
     waiting_messages: u32,
@@ -148,7 +152,7 @@ pub(super) async fn view(lists: &Lists<'_>, day: &Day, others: OtherTasks) -> Re
         None => None,
     };
     let of_kinds = KINDS.into_iter().map(|kind| lists.of_tasks(day, kind));
-    let missing_doors = |&(id, doors): &(domain::RoomTypeId, u32)| {
+    let missing_doors = |&(id, doors): &(RoomTypeId, u32)| {
         let room_type = desk.hotel.room_types.iter().find(|one| one.id == id)?;
         Some((room_type.name.clone(), room_type.rooms, doors))
     };
@@ -167,7 +171,17 @@ pub(super) async fn view(lists: &Lists<'_>, day: &Day, others: OtherTasks) -> Re
             is_out_of_order: status.room.outage_on(desk.today).is_some(),
         })
     });
+    let locale = context.locale;
+    let unsold = unsold(audit)
+        .map(|(id, why)| SalesObstacle::unsold(locale, &desk.hotel, desk.room_type_name(id), why));
+    let nights = &audit.online_sales.nights_at_limit;
+    let at_limit = nights.first().map(|first| {
+        let text =
+            text!(locale, "desk-share-reached", count = nights.len(), first = format::day(locale, *first));
+        SalesObstacle::without_card(context, &desk.hotel, text)
+    });
     Ok(Tasks {
+        sales_obstacles: unsold.chain(at_limit).collect(),
         count: others.count_with(audit),
         untaxed_from: audit.untaxed_from,
         missing_doors: audit.missing_doors.iter().filter_map(missing_doors).collect(),
@@ -182,6 +196,12 @@ pub(super) async fn view(lists: &Lists<'_>, day: &Day, others: OtherTasks) -> Re
         lists: of_kinds.filter(|list| list.count > 0).collect(),
         others,
     })
+}
+
+/// The room types that guests cannot book, although they are meant to.
+fn unsold(audit: &NightAudit) -> impl Iterator<Item = (RoomTypeId, Unsold)> {
+    let unsold = audit.online_sales.room_types.iter().filter_map(|(id, arrival)| Some((*id, arrival.err()?)));
+    unsold.filter(|(_, why)| *why != Unsold::OnlyPrivateRates)
 }
 
 /// Consecutive nights that lack the same rooms are one task.

@@ -6,12 +6,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::payments::GetHotelBank;
-use contracts::reservations::{Deposit, Settings};
-use contracts::search::{GetNightPrices, PRICED_NIGHTS_MAX};
-use domain::{Date, Hotel, RatePlan, WayToPay};
+use contracts::reservations::{Deposit, GetNightAudit, OnlineSales, Unsold};
+use domain::{Hotel, RatePlan, WayToPay};
+use group::Call;
 use serde::Serialize;
 
-use crate::kit::{PageContext, PageError, format, text};
+use crate::kit::{Locale, PageContext, PageError, format, text};
 
 const MAIL: &str = "/operate/settings/mail";
 const BANK: &str = "/operate/settings/payments";
@@ -29,10 +29,21 @@ const PROBLEMS: [(&str, &str); 6] = [
 #[derive(Default, Serialize)]
 pub(crate) struct Readiness {
     pub obstacles: Vec<SalesObstacle>,
+    /// Limits that the owner may want, and should know.
+    notes: Vec<SalesObstacle>,
     passed: Vec<String>,
-    /// The one obstacle that keeps no guest from booking.
     #[serde(skip)]
-    lacks_tax_number: bool,
+    verdict: Verdict,
+}
+
+/// The effect of the worst obstacle.
+#[derive(Default, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Verdict {
+    #[default]
+    Online,
+    NoInvoices,
+    SomeRoomsUnsold,
+    NotReady,
 }
 
 #[derive(Serialize)]
@@ -42,6 +53,35 @@ pub(crate) struct SalesObstacle {
     remedy: &'static str,
     href: String,
     needs_administrator: bool,
+}
+
+impl SalesObstacle {
+    fn new(text: String, remedy: &'static str, href: &str) -> Self {
+        Self { text, remedy, href: href.to_owned(), needs_administrator: href.starts_with("/operate") }
+    }
+
+    /// Why guests find no stay in the room type with this name.
+    pub fn unsold(locale: Locale, hotel: &Hotel, name: &str, why: Unsold) -> Self {
+        let plans = ("settings-rate-plans", "hotel/rate-plans");
+        let calendar = ("desk-rates", "rates");
+        let (key, (remedy, page)) = match why {
+            Unsold::NoPrice => ("setup-check-no-price", plans),
+            Unsold::OnlyPrivateRates => ("setup-check-private", plans),
+            Unsold::Closed => ("setup-check-closed", calendar),
+            Unsold::NoFreeRoom => ("setup-check-no-free-room", calendar),
+            Unsold::Restricted => ("setup-check-restricted", calendar),
+        };
+        Self::new(text!(locale, key, name = name), remedy, &format!("/desk/{}/{page}", hotel.id))
+    }
+
+    /// The limit of rooms without a card, after `text`, with its effect on further guests.
+    pub fn without_card(context: &PageContext, hotel: &Hotel, text: String) -> Self {
+        let effect =
+            if context.site.has_bank() { "setup-check-need-card" } else { "setup-check-turned-away" };
+        let text = context.locale.language.join_sentences(&[text, text!(context.locale, effect)]);
+        let href = format!("/desk/{}/hotel/terms#f-unguaranteed_rooms_percent", hotel.id);
+        Self::new(text, "setup-check-change-limit", &href)
+    }
 }
 
 impl Readiness {
@@ -90,15 +130,15 @@ impl Readiness {
             _ if hotel.invoicing.disabled => {}
             Some(number) => check.passed.push(text!(locale, "setup-check-tax-number", number = number)),
             None => {
-                check.lacks_tax_number = true;
-                check.fail(text!(locale, "desk-tax-id-missing"), "desk-tax-id-enter", &page("/invoicing"));
+                let (why, href) = (text!(locale, "desk-tax-id-missing"), page("/invoicing"));
+                check.add(Verdict::NoInvoices, SalesObstacle::new(why, "desk-tax-id-enter", &href));
             }
         }
         check
     }
 
-    /// The whole check: also the faults of the server, and a guest's search for a night.
-    pub async fn of(context: &PageContext, hotel: &Hotel) -> Result<Self, PageError> {
+    /// The whole check: also the faults of the server, and the offers of each room type.
+    pub async fn of(context: &PageContext, call: &Call, hotel: &Hotel) -> Result<Self, PageError> {
         let locale = context.locale;
         let mut check = Self::of_settings(context, hotel);
         let problems = context.site.installation.as_ref().map(|server| server.problems()).unwrap_or_default();
@@ -118,57 +158,56 @@ impl Readiness {
         if context.client().call(&context.anonymous(), GetHotelBank { hotel: hotel.id }).await?.is_failing {
             check.fail(text!(locale, "desk-problem-bank"), "settings-stripe", &format!("{desk}/stripe"));
         }
-        if hotel.active && plans_on_sale(hotel).any(|plan| !plan.is_private) {
-            match first_arrival(context, hotel).await? {
-                Some(date) => {
-                    check.passed.push(text!(locale, "setup-check-night", date = format::day(locale, date)));
-                }
-                None => {
-                    check.fail(text!(locale, "setup-check-no-night"), "desk-rates", &format!("{desk}/rates"));
-                }
+        let sales = context.client().call(call, GetNightAudit { hotel: hotel.id }).await?.online_sales;
+        check.add_sales(context, hotel, &sales);
+        Ok(check)
+    }
+
+    fn add_sales(&mut self, context: &PageContext, hotel: &Hotel, sales: &OnlineSales) {
+        let locale = context.locale;
+        let sells_any = sales.room_types.iter().any(|(_, arrival)| arrival.is_ok());
+        let verdict = if sells_any { Verdict::SomeRoomsUnsold } else { Verdict::NotReady };
+        for (id, arrival) in &sales.room_types {
+            let name = hotel.room_types.iter().find(|one| one.id == *id).map_or("", |one| &one.name);
+            let unsold = |why| SalesObstacle::unsold(locale, hotel, name, why);
+            match arrival.map(|date| format::day(locale, date)) {
+                Ok(date) => self.passed.push(text!(locale, "setup-check-night", name = name, date = date)),
+                Err(why @ Unsold::OnlyPrivateRates) => self.notes.push(unsold(why)),
+                Err(why) => self.add(verdict, unsold(why)),
             }
         }
-        Ok(check)
+        let has_bank = context.site.has_bank();
+        let needs_no_card =
+            |plan: &RatePlan| plan.payment.way_to_pay(&hotel.invoicing, has_bank) != WayToPay::Card;
+        if let Some(max) = sales.unguaranteed_rooms_max.filter(|_| plans_on_sale(hotel).any(needs_no_card)) {
+            let text =
+                text!(locale, "setup-check-share", max = max as i64, rooms = hotel.rooms_on_sale() as i64);
+            let limit = SalesObstacle::without_card(context, hotel, text);
+            if max == 0 && !has_bank { self.add(Verdict::NotReady, limit) } else { self.notes.push(limit) }
+        }
     }
 
     /// The key of the page's title.
     pub const fn verdict(&self) -> &'static str {
-        match self.obstacles.len() {
-            0 => "setup-done-title",
-            1 if self.lacks_tax_number => "setup-check-no-invoices",
-            _ => "setup-check-not-ready",
+        match self.verdict {
+            Verdict::Online => "setup-done-title",
+            Verdict::NoInvoices => "setup-check-no-invoices",
+            Verdict::SomeRoomsUnsold => "setup-check-some-unsold",
+            Verdict::NotReady => "setup-check-not-ready",
         }
     }
 
     fn fail(&mut self, text: String, remedy: &'static str, href: &str) {
-        let needs_administrator = href.starts_with("/operate");
-        self.obstacles.push(SalesObstacle { text, remedy, href: href.to_owned(), needs_administrator });
+        self.add(Verdict::NotReady, SalesObstacle::new(text, remedy, href));
+    }
+
+    fn add(&mut self, verdict: Verdict, obstacle: SalesObstacle) {
+        self.verdict = self.verdict.max(verdict);
+        self.obstacles.push(obstacle);
     }
 }
 
 fn plans_on_sale(hotel: &Hotel) -> impl Iterator<Item = &RatePlan> {
     let room_types = hotel.room_types.iter().filter(|room| room.active);
     room_types.flat_map(|room| &room.rate_plans).filter(|plan| plan.active)
-}
-
-/// The first day on which the site's calendar lets a guest arrive. An inn that is closed for the winter is online too.
-async fn first_arrival(context: &PageContext, hotel: &Hotel) -> Result<Option<Date>, PageError> {
-    let today = format::today_in(context.hotel_now, &hotel.time_zone);
-    for days in (0..Settings::default().horizon_days).step_by(PRICED_NIGHTS_MAX as usize) {
-        let request = GetNightPrices {
-            hotel: hotel.id,
-            from: today.plus_days(days as i32),
-            nights: PRICED_NIGHTS_MAX,
-            guests: 1,
-            rooms: 1,
-            children: Vec::new(),
-        };
-        let Ok(prices) = context.attempt(&context.anonymous(), request).await? else { break };
-        if let Some(night) =
-            prices.nights.iter().find(|night| night.price.is_some() && night.min_stay.is_some())
-        {
-            return Ok(Some(night.date));
-        }
-    }
-    Ok(None)
 }

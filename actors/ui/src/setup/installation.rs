@@ -54,7 +54,7 @@ pub(super) async fn done(mut context: PageContext) -> Result<Response, PageError
     if let Some(hotel) = hotel
         && let Ok(stored) = context.client().call(&call, GetManagedHotel { hotel }).await
     {
-        readiness = Readiness::of(&context, &stored.hotel).await.ok();
+        readiness = Readiness::of(&context, &call, &stored.hotel).await.ok();
     }
     let title = text!(context.locale, readiness.as_ref().map_or("setup-check-not-ready", Readiness::verdict));
     let view = DoneStep {

@@ -238,6 +238,7 @@ pub struct NightAudit {
     pub untaxed_from: Option<Date>,
     /// The room types on sale whose count exceeds their numbered rooms, each with the number of these.
     pub missing_doors: Vec<(domain::RoomTypeId, u32)>,
+    pub online_sales: super::OnlineSales,
 }
 
 /// Why a reservation needs a decision.

@@ -1,0 +1,87 @@
+//! Whether visitors can book each room type. The calendar only suggests stays: a room type is on sale if one of them gets an offer.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use contracts::reservations::{CALENDAR_NIGHTS_MAX, GetOffers, OnlineSales, Unsold};
+use domain::{Date, DayRestrictions, Hotel, RatePlan, ReservationId, StayDates};
+use group::View;
+use protocol::Principal;
+
+use crate::booking::indexes::UNPAID;
+use crate::booking::offers::get_offers;
+use crate::frame::{clock, zone};
+use crate::inventory::calendar::Calendar;
+use crate::records::SETTINGS;
+
+/// The most stays that are priced for a room type. A price can depend on the weekday.
+const STAYS_PRICED_MAX: usize = 7;
+
+pub(super) fn of_hotel(view: &View<'_>, hotel: &Hotel) -> OnlineSales {
+    let settings = view.get(&SETTINGS, &0).unwrap_or_default();
+    let today = zone::today(&zone::named(&hotel.time_zone), clock::now_in(view, hotel.id));
+    let last = today.plus_days(settings.horizon_days.min(CALENDAR_NIGHTS_MAX.unsigned_abs()) as i32);
+    // Most room types suggest the same stay, so its offers are kept.
+    let mut offers_by_stay = BTreeMap::new();
+    let mut nights_with_room = BTreeSet::<Date>::new();
+    let mut room_types = Vec::new();
+    for room_type in hotel.room_types.iter().filter(|one| hotel.active && one.active) {
+        let calendar = &Calendar::in_view(view, room_type.id, today, last);
+        let (private, public): (Vec<_>, Vec<_>) =
+            room_type.rate_plans.iter().filter(|plan| plan.active).partition(|plan| plan.is_private);
+        let is_open = |night| public.iter().any(|plan| !calendar.restrictions(Some(plan.id), night).closed);
+        let open = || (today.0..last.0).map(Date).filter(|night| is_open(*night));
+        let free: BTreeSet<_> =
+            open().filter(|night| calendar.free(*night, room_type.inventory()) > 0).collect();
+        let from =
+            |arrival| public.iter().find_map(|plan| shortest_stay(calendar, &free, plan, arrival, today));
+        let stays: Vec<_> = free.iter().copied().filter_map(from).take(STAYS_PRICED_MAX).collect();
+        let offered = stays.iter().find(|stay| {
+            let ask = || get_offers(view, &Principal::anonymous(), &GetOffers::new(hotel.id, **stay, 1, 1));
+            let reply = offers_by_stay.entry((stay.check_in(), stay.check_out())).or_insert_with(ask);
+            reply.iter().flat_map(|reply| &reply.offers).any(|offer| offer.quote.room_type == room_type.id)
+        });
+        let arrival = match offered {
+            Some(stay) => Ok(stay.check_in()),
+            None if public.is_empty() && !private.is_empty() => Err(Unsold::OnlyPrivateRates),
+            None if public.is_empty() || !stays.is_empty() => Err(Unsold::NoPrice),
+            None if open().next().is_none() => Err(Unsold::Closed),
+            None if free.is_empty() => Err(Unsold::NoFreeRoom),
+            None => Err(Unsold::Restricted),
+        };
+        room_types.push((room_type.id, arrival));
+        nights_with_room.extend(free);
+    }
+    let unguaranteed_rooms_max = settings.unguaranteed_rooms_max(hotel);
+    let mut nights_at_limit = unguaranteed_rooms_max.map_or_default(|max| nights_at(view, hotel, today, max));
+    nights_at_limit.retain(|night| nights_with_room.contains(night));
+    OnlineSales { room_types, unguaranteed_rooms_max, nights_at_limit }
+}
+
+/// The shortest stay from `arrival` that has only `free` nights, and that the rate plan allows.
+fn shortest_stay(
+    calendar: &Calendar,
+    free: &BTreeSet<Date>,
+    plan: &RatePlan,
+    arrival: Date,
+    today: Date,
+) -> Option<StayDates> {
+    let on = |day| calendar.restrictions(Some(plan.id), day).and(plan.rules.on(day));
+    if on(arrival).closed_to_arrival || !plan.rules.is_in_window(arrival, today) {
+        return None;
+    }
+    let nights = (arrival.0..).map(Date).take_while(|night| free.contains(night) && !on(*night).closed);
+    let mut stays = nights.map_while(|night| StayDates::new(arrival, night.plus_days(1)).ok());
+    stays.find(|stay| DayRestrictions::obstacles(*stay, on(arrival), on(stay.check_out())).next().is_none())
+}
+
+/// The nights of coming stays on which at least so many rooms, and at least one, are booked without a card.
+fn nights_at(view: &View<'_>, hotel: &Hotel, today: Date, rooms_min: u64) -> Vec<Date> {
+    let mut rooms = BTreeMap::<Date, u64>::new();
+    let after = (hotel.id, today, ReservationId(u128::MAX));
+    for ((_, check_out, _), row) in view.scan_after(&UNPAID, &(hotel.id,), &after, false) {
+        for night in (row.check_in.0..check_out.0).map(Date) {
+            *rooms.entry(night).or_default() += u64::from(row.unguaranteed_rooms);
+        }
+    }
+    rooms.into_iter().filter(|(_, rooms)| *rooms >= rooms_min.max(1)).map(|(night, _)| night).collect()
+}
