@@ -326,7 +326,7 @@ fn each_role_does_its_own_work() {
         let set = SetCalendar::one(own, room_type, day, change.clone());
         let lacking = Refusal::MissingScope { scope: scope::RATES_WRITE.into() };
         assert_eq!(bench.call(&caller, set).map(drop), if rates { Ok(()) } else { Err(lacking) });
-        let put = PutHotel { hotel: hotel(), expect: Precondition::None, rooms: Vec::new() };
+        let put = PutHotel::new(hotel(), Precondition::None);
         assert_eq!(bench.call(&caller, put).is_ok(), role == HotelRole::Manager, "{role:?}");
         // All of them see the hotel, and all but housekeepers its calendar.
         assert_eq!(bench.call(&caller, GetManagedHotel { hotel: own }).unwrap().hotel, hotel());

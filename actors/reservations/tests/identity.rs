@@ -72,12 +72,7 @@ fn an_import_finds_what_staff_has_renamed() {
         let mut by_staff = stored.clone();
         by_staff.room_types[0].name = "Twin".into();
         by_staff.room_types[0].rate_plans[0].name = "Easy".into();
-        bench
-            .call(
-                &administrator(),
-                PutHotel { hotel: by_staff, expect: Precondition::None, rooms: Vec::new() },
-            )
-            .unwrap();
+        bench.call(&administrator(), PutHotel::new(by_staff, Precondition::None)).unwrap();
         let after = import(&bench, imported.clone()).unwrap();
         assert_eq!(on_sale(&after), on_sale(&imported));
         assert_eq!(after.room_types.len(), 2);
@@ -125,9 +120,7 @@ fn a_new_name_that_was_an_old_one_is_another_room_type() {
     let bench = open();
     let mut by_staff = hotel();
     by_staff.room_types[0].name = "Twin".into();
-    bench
-        .call(&administrator(), PutHotel { hotel: by_staff, expect: Precondition::None, rooms: Vec::new() })
-        .unwrap();
+    bench.call(&administrator(), PutHotel::new(by_staff, Precondition::None)).unwrap();
     // Both the renamed room type and a new one under its old name.
     let mut both = hotel();
     both.room_types.push(RoomType { name: "Twin".into(), ..hotel().room_types[0].clone() });
@@ -192,9 +185,7 @@ fn the_number_of_discontinued_room_types_and_rate_plans_is_no_limit_and_does_not
     // Staff still changes the hotel and its room types.
     let mut stored = bench.call(&administrator(), GetManagedHotel { hotel: hotel().id }).unwrap().hotel;
     stored.room_types[0].name = "Twin".into();
-    bench
-        .call(&administrator(), PutHotel { hotel: stored, expect: Precondition::None, rooms: Vec::new() })
-        .unwrap();
+    bench.call(&administrator(), PutHotel::new(stored, Precondition::None)).unwrap();
     assert_eq!(bench.violations(), [] as [String; 0]);
 }
 

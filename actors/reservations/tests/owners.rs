@@ -431,9 +431,7 @@ fn the_calendar_sets_prices_and_refuses_invalid_changes() {
 fn a_hotel_is_written_on_the_expected_version() {
     let bench = open();
     let put = |hotel: Hotel, expect| {
-        bench
-            .call(&administrator(), PutHotel { hotel, expect, rooms: Vec::new() })
-            .map(|managed| managed.version)
+        bench.call(&administrator(), PutHotel::new(hotel, expect)).map(|managed| managed.version)
     };
     let named = |name: &str| Hotel { name: name.into(), ..hotel() };
     assert_eq!(put(named("A"), Precondition::Absent), Err(Refusal::ReferenceTaken));

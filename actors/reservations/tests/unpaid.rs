@@ -189,7 +189,7 @@ fn a_hotel_s_own_share_replaces_the_server_s_and_raising_it_needs_a_recent_sign_
     for (share, is_raised) in [(Some(60), false), (None, true), (Some(65), false), (Some(100), true)] {
         let stored = bench.call(&staff(hotel().id), GetManagedHotel { hotel: hotel().id }).unwrap().hotel;
         let changed = domain::Hotel { unguaranteed_rooms_percent: share, ..stored };
-        let put = PutHotel { hotel: changed, expect: Precondition::None, rooms: Vec::new() };
+        let put = PutHotel::new(changed, Precondition::None);
         assert_eq!(bench.needs_recent_sign_in(&staff(hotel().id), put), is_raised, "{share:?}");
         change_hotel(&bench, |hotel| hotel.unguaranteed_rooms_percent = share).unwrap();
     }

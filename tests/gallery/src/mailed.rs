@@ -53,8 +53,7 @@ impl Gallery {
             book_until: None,
             uses_max: None,
         });
-        self.as_administrator(PutHotel { hotel, expect: Precondition::Version(version), rooms: Vec::new() })
-            .await;
+        self.as_administrator(PutHotel::new(hotel, Precondition::Version(version))).await;
         let photo = Photo {
             id: PhotoId(1),
             alt_text: "Logo".into(),

@@ -15,7 +15,7 @@ async fn a_manager_numbers_the_accounts_that_the_hotel_has() {
     let hotel = site.book_party().await.hotel;
     let stored = site.as_administrator(GetManagedHotel { hotel }).await.hotel;
     let german = domain::Hotel { country: "DE".into(), ..stored };
-    site.as_administrator(PutHotel { hotel: german, expect: Precondition::None, rooms: Vec::new() }).await;
+    site.as_administrator(PutHotel::new(german, Precondition::None)).await;
     let (mut manager, path) = (site.browser(), format!("/desk/{hotel}/hotel/accounting"));
     sign_in(&mut manager, STAFF_EMAIL, &path).await;
     let page = manager.get(&path).await;

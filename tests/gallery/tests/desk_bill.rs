@@ -180,12 +180,7 @@ async fn the_desk_says_what_an_invoice_lacks_and_which_one_is_paid() {
     let booking = format!("{desk}/bookings/{}", party.id);
     let managed = site.as_administrator(GetManagedHotel { hotel: party.hotel }).await;
     let hotel = domain::Hotel { vat_id: None, country: "DE".into(), ..managed.hotel };
-    site.as_administrator(PutHotel {
-        hotel,
-        expect: Precondition::Version(managed.version),
-        rooms: Vec::new(),
-    })
-    .await;
+    site.as_administrator(PutHotel::new(hotel, Precondition::Version(managed.version))).await;
     site.as_administrator(CheckIn::all(party.id)).await;
     let charge = |amount| NewLine::Charge { description: "Dinner".into(), amount, tax: Default::default() };
     site.as_administrator(PostLine::new(party.id, charge(900))).await;
@@ -241,7 +236,7 @@ async fn the_desk_says_what_an_invoice_lacks_and_which_one_is_paid() {
     let managed = site.as_administrator(GetManagedHotel { hotel: party.hotel }).await;
     let hotel = domain::Hotel { vat_id: Some("DE123456789".into()), ..managed.hotel };
     let expect = Precondition::Version(managed.version);
-    site.as_administrator(PutHotel { hotel, expect, rooms: Vec::new() }).await;
+    site.as_administrator(PutHotel::new(hotel, expect)).await;
     site.advance_hotel_clock(party.hotel, protocol::Timestamp((morning + 86_400) * 1_000)).await;
     let gap = "address is required above €250.00";
     assert!(open(&mut browser, &format!("{desk}/missing-invoices")).await.has(gap));

@@ -19,8 +19,7 @@ pub async fn change(site: &Site, edit: impl FnOnce(&mut Hotel)) {
     let ManagedHotel { mut hotel, version, .. } =
         site.as_administrator(GetManagedHotel { hotel: gallery::hotel(0) }).await;
     edit(&mut hotel);
-    site.as_administrator(PutHotel { hotel, expect: Precondition::Version(version), rooms: Vec::new() })
-        .await;
+    site.as_administrator(PutHotel::new(hotel, Precondition::Version(version))).await;
 }
 
 pub fn set_terms(hotel: &mut Hotel, due: PaymentDue, percent: u8) {

@@ -19,7 +19,7 @@ const CHOSEN: &str = "fresh towels at nine";
 pub async fn work_in_german(site: &Site, hotel: HotelId) {
     let mut hotel = site.as_administrator(GetManagedHotel { hotel }).await.hotel;
     (hotel.language, hotel.email) = (Some("de".into()), Some("desk@inn.example".into()));
-    site.as_administrator(PutHotel { hotel, expect: Precondition::None, rooms: Vec::new() }).await;
+    site.as_administrator(PutHotel::new(hotel, Precondition::None)).await;
 }
 
 /// Invites a housekeeper to the first hotel. Returns the mail, and its link without the language.

@@ -114,7 +114,7 @@ async fn the_texts_of_a_hotel_are_previewed_and_sent_and_its_own_mails_are_in_it
     let mut stored = site.as_administrator(GetManagedHotel { hotel: hotel.id }).await;
     stored.hotel.language = Some("de".into());
     let expect = Precondition::Version(stored.version);
-    site.as_administrator(PutHotel { hotel: stored.hotel, expect, rooms: Vec::new() }).await;
+    site.as_administrator(PutHotel::new(stored.hotel, expect)).await;
     let page = open(&mut desk, &format!("{settings}/mails?to=en")).await;
     let typed = [
         ("on_confirmation", "Park in the yard."),

@@ -40,7 +40,7 @@ async fn a_guest_and_the_desk_register_the_rooms_of_a_party() {
     let party = site.book_party().await;
     let mut hotel = site.as_administrator(GetManagedHotel { hotel: party.hotel }).await.hotel;
     hotel.guest_register.asks_document = true;
-    site.as_administrator(PutHotel { hotel, expect: Precondition::None, rooms: Vec::new() }).await;
+    site.as_administrator(PutHotel::new(hotel, Precondition::None)).await;
 
     let (mut guest, check_in) = (site.browser(), format!("/bookings/{}/check-in", party.id));
     let page = open(&mut guest, &format!("{check_in}?key={}", site.tag(party.id).await)).await;

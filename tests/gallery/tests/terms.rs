@@ -15,8 +15,7 @@ async fn hotel_with_transfers(site: &Site) -> HotelId {
     let id = gallery::hotel(0);
     let ManagedHotel { mut hotel, version, .. } = site.as_administrator(GetManagedHotel { hotel: id }).await;
     (hotel.invoicing.iban, hotel.transfer_days) = (Some(IBAN.replace(' ', "")), Some(5));
-    site.as_administrator(PutHotel { hotel, expect: Precondition::Version(version), rooms: Vec::new() })
-        .await;
+    site.as_administrator(PutHotel::new(hotel, Precondition::Version(version))).await;
     id
 }
 

@@ -88,6 +88,12 @@ fn update(turn: &mut Turn<'_>, request: UpdateRoom) -> Result<Room, Refusal> {
 
 #[group::handler]
 fn remove(turn: &mut Turn<'_>, request: &RemoveRoom) -> Result<(), Refusal> {
+    let room_type = discard(turn, request)?;
+    limit_to_numbered_rooms(turn, request.hotel, room_type)
+}
+
+/// Removes a room and reassigns its stays. Returns its room type, whose count stays.
+fn discard(turn: &mut Turn<'_>, request: &RemoveRoom) -> Result<RoomTypeId, Refusal> {
     let (mut room, signature) = open(turn, request.hotel, request.room, request.expect)?;
     let stays = future_stays(turn, &room, signature.date)?;
     // No writes above this line, no refusals below it.
@@ -97,9 +103,8 @@ fn remove(turn: &mut Turn<'_>, request: &RemoveRoom) -> Result<(), Refusal> {
         room.feeds.iter().for_each(|feed| turn.remove(&FEEDS, &(room.hotel, *feed)));
         turn.emit(room.hotel.0, RemoveFeedsOfRoom { hotel: room.hotel, room: room.id });
     }
-    limit_to_numbered_rooms(turn, room.hotel, room.room_type)?;
     fill_all(turn, room.hotel, room.room_type, signature.date);
-    Ok(())
+    Ok(room.room_type)
 }
 
 /// A room type has lost a numbered room. If all of its rooms had numbers, it sells no more than are left. That is refused if more are
@@ -178,9 +183,12 @@ fn check(
 #[group::handler]
 fn put_hotel(
     turn: &mut Turn<'_>,
-    PutHotel { hotel, expect, rooms }: PutHotel,
+    PutHotel { hotel, expect, rooms, removed_rooms }: PutHotel,
 ) -> Result<ManagedHotel, Refusal> {
     let stored = crate::hotel::put::put(turn, hotel, expect)?;
+    for room in BTreeSet::from_iter(removed_rooms) {
+        discard(turn, &RemoveRoom { hotel: stored.hotel.id, room, expect: None })?;
+    }
     if !rooms.is_empty() {
         admit(turn.caller(), Some(stored.hotel.id.0), <AddRooms as protocol::FixedAccess>::ACCESS)?;
         add(turn, AddRooms { hotel: stored.hotel.id, rooms })?;

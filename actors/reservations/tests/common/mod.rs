@@ -172,7 +172,7 @@ pub fn change_hotel(
     let ManagedHotel { mut hotel, version, .. } =
         bench.call(&manager, GetManagedHotel { hotel: hotel().id })?;
     change(&mut hotel);
-    bench.call(&manager, PutHotel { hotel, expect: Precondition::Version(version), rooms: Vec::new() })
+    bench.call(&manager, PutHotel::new(hotel, Precondition::Version(version)))
 }
 
 pub fn date(text: &str) -> Date {

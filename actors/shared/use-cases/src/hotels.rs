@@ -4,7 +4,7 @@ use contracts::reservations::{
     AddRoomType, GetManagedHotel, ManagedHotel, Precondition, PreviewTaxes, PutHotel, Refusal, TaxPreview,
 };
 use domain::input::{HotelInput, ImportLine, RoomTypeInput};
-use domain::{Hotel, HotelId, RoomTypeId};
+use domain::{Hotel, HotelId, RoomId, RoomTypeId};
 use group::{Call, Client, Failure, Partial, Replayed};
 use input::Faults;
 use protocol::{Contract, Slot, Variant};
@@ -50,11 +50,12 @@ pub struct Edit {
     pub faults: Faults,
     /// Numbered rooms to add, each with the position of its room type in `input`.
     pub rooms: Vec<(String, usize)>,
+    pub removed_rooms: Vec<RoomId>,
 }
 
 impl From<HotelInput> for Edit {
     fn from(input: HotelInput) -> Self {
-        Self { input, faults: Faults::default(), rooms: Vec::new() }
+        Self { input, faults: Faults::default(), rooms: Vec::new(), removed_rooms: Vec::new() }
     }
 }
 
@@ -71,7 +72,8 @@ pub async fn save(
     let hotel = edit.input.resolve(stored.map(|stored| &stored.hotel), edit.faults)?;
     let room = |(number, at): (String, usize)| Some((number, hotel.room_types.get(at)?.id));
     let rooms = edit.rooms.into_iter().filter_map(room).collect();
-    Ok(client.call(call, PutHotel { hotel, expect: precondition(stored), rooms }).await?)
+    let request = PutHotel { hotel, expect: precondition(stored), rooms, removed_rooms: edit.removed_rooms };
+    Ok(client.call(call, request).await?)
 }
 
 /// The hotel as [`save`] would store it, and the reservations that would get other taxes.
@@ -135,7 +137,7 @@ pub async fn first_reply(
     // Each attempt of the earlier call has a key of its own. No hotel has the version 0, so nothing is written.
     for _ in 0..CHANGE_ATTEMPTS {
         let replayed = Replayed::default();
-        let probe = PutHotel { hotel: hotel.clone(), expect: Precondition::Version(0), rooms: Vec::new() };
+        let probe = PutHotel::new(hotel.clone(), Precondition::Version(0));
         match client.call(&Call { replayed: Some(replayed.clone()), ..call.clone() }, probe).await {
             Ok(reply) => {
                 call.mark_replayed();
@@ -190,7 +192,7 @@ pub async fn import(client: &Client, call: &Call, line: &ImportLine) -> Result<I
             reply => Some(reply?),
         };
         let hotel = line.applied_to(stored.as_ref().map(|stored| &stored.hotel))?;
-        let put = PutHotel { hotel, expect: precondition(stored.as_ref()), rooms: Vec::new() };
+        let put = PutHotel::new(hotel, precondition(stored.as_ref()));
         return match (client.call(call, put).await, stored) {
             (Ok(_), None) => Ok(Imported::Created),
             (Ok(new), Some(old)) if new.version == old.version => Ok(Imported::Unchanged),

@@ -129,6 +129,7 @@ settings-field-numbers = Zimmernummern
 settings-field-rooms = Oder Anzahl
 settings-room-removed = Zimmer { $number } fehlt. Entfernen Sie es unter Zimmernummern.
 settings-room-twice = Zimmer { $number } ist doppelt eingetragen.
+settings-rooms-unclear = „{ $typed }“ könnten mehrere Zimmer sein. Schreiben Sie sie so: 1-6, 10.
 settings-no-rooms = Bitte geben Sie die Nummern oder die Anzahl der Zimmer ein.
 settings-name-twice = Dieser Name steht schon weiter oben.
 settings-descriptions = Beschreibung, Betten und Ausstattung

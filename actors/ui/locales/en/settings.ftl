@@ -129,6 +129,7 @@ settings-field-numbers = Room numbers
 settings-field-rooms = Or number of rooms
 settings-room-removed = Room { $number } is missing. Remove it under Numbered rooms.
 settings-room-twice = Room { $number } is listed twice.
+settings-rooms-unclear = “{ $typed }” may be several rooms. Write them like 1-6, 10.
 settings-no-rooms = Enter the rooms’ numbers, or how many there are.
 settings-name-twice = This name is used above.
 settings-descriptions = Descriptions, beds and amenities

@@ -121,6 +121,7 @@ settings-field-numbers = Números de puerta
 settings-field-rooms = O cantidad
 settings-room-removed = Falta la habitación { $number }. Quítela en Habitaciones numeradas.
 settings-room-twice = La habitación { $number } está repetida.
+settings-rooms-unclear = «{ $typed }» pueden ser varias habitaciones. Escríbalas así: 1-6, 10.
 settings-no-rooms = Introduzca los números de las habitaciones o cuántas hay.
 settings-name-twice = Este nombre ya se usa más arriba.
 settings-descriptions = Descripciones, camas y servicios

@@ -121,6 +121,7 @@ settings-field-numbers = Numéros de chambre
 settings-field-rooms = Ou quantité
 settings-room-removed = La chambre { $number } manque. Retirez-la dans Chambres numérotées.
 settings-room-twice = La chambre { $number } figure deux fois.
+settings-rooms-unclear = « { $typed } » désigne peut-être plusieurs chambres. Écrivez-les ainsi : 1-6, 10.
 settings-no-rooms = Saisissez les numéros des chambres, ou leur nombre.
 settings-name-twice = Ce nom est déjà utilisé plus haut.
 settings-descriptions = Descriptions, lits et équipements

@@ -118,6 +118,7 @@ settings-field-numbers = Numeri di camera
 settings-field-rooms = O quante camere
 settings-room-removed = Manca la camera { $number }. La rimuova in Camere numerate.
 settings-room-twice = La camera { $number } è indicata due volte.
+settings-rooms-unclear = «{ $typed }» potrebbe indicare più camere. Le scriva così: 1-6, 10.
 settings-no-rooms = Inserisca i numeri delle camere o quante sono.
 settings-name-twice = Questo nome è già usato sopra.
 settings-descriptions = Descrizioni, letti e dotazioni

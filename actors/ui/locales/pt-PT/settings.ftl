@@ -121,6 +121,7 @@ settings-field-numbers = Números dos quartos
 settings-field-rooms = Ou quantos quartos
 settings-room-removed = Falta o quarto { $number }. Remova-o em Quartos numerados.
 settings-room-twice = O quarto { $number } está repetido.
+settings-rooms-unclear = «{ $typed }» podem ser vários quartos. Escreva-os assim: 1-6, 10.
 settings-no-rooms = Introduza os números dos quartos ou quantos são.
 settings-name-twice = Este nome já é usado acima.
 settings-descriptions = Descrições, camas e comodidades

@@ -57,8 +57,10 @@ pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Res
     let locale = context.locale;
     let mut form = Form::<NewRooms>::new(&context);
     let empty = Form::new(&context);
-    if let Some(new) = form.submitted(&context, &fields)? {
-        let rooms = numbers(&new.numbers).into_iter().map(|number| (number, new.room_type)).collect();
+    if let Some(new) = form.submitted(&context, &fields)?
+        && let Ok(numbers) = numbers(locale, &new.numbers).map_err(|why| form.reject("/numbers", why))
+    {
+        let rooms = numbers.into_iter().map(|number| (number, new.room_type)).collect();
         let call = form.keyed(&context, &desk.call);
         let added = context.client().call(&call, AddRooms { hotel: desk.hotel.id, rooms }).await;
         if let Some(added) = form.outcome_beside("/numbers", added)? {

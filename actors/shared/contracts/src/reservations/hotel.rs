@@ -42,6 +42,14 @@ pub struct PutHotel {
     pub expect: Precondition,
     /// Numbered rooms to add with it.
     pub rooms: Vec<(String, domain::RoomTypeId)>,
+    /// Numbered rooms to remove before these are added. They do not lower the counts in `hotel`.
+    pub removed_rooms: Vec<domain::RoomId>,
+}
+
+impl PutHotel {
+    pub const fn new(hotel: Hotel, expect: Precondition) -> Self {
+        Self { hotel, expect, rooms: Vec::new(), removed_rooms: Vec::new() }
+    }
 }
 
 /// Adds a room type to a hotel.

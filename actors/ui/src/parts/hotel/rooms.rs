@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use contracts::reservations::{ListRooms, NUMBERED_ROOMS_MAX};
+use contracts::reservations::{ListRooms, NUMBERED_ROOMS_MAX, RoomStatus};
 use domain::input::{Name, RoomCount, RoomTypeInput, Sleeps};
 use domain::{Bed, Hotel, RoomDetails, RoomType, RoomTypeId};
 use input::{Input, Int, List, Text};
 
 use super::{Editor, Outcome};
-use crate::kit::{Form, PageError, text};
+use crate::kit::{Form, Locale, PageError, text};
 use crate::parts::amenities;
 
 #[derive(Clone, Input)]
@@ -55,7 +55,7 @@ pub(super) async fn edit_all(editor: Editor<'_>) -> Result<Outcome, PageError> {
     let saved = editor.submit("room-types", form, |typed, form, edit| {
         // A room type whose row is gone keeps its bookings, so it only goes off sale.
         edit.input.room_types.iter_mut().for_each(|input| input.room_type.active = false);
-        let mut taken: BTreeSet<_> = rooms.iter().map(|one| one.room.number.clone()).collect();
+        let mut listed = BTreeSet::new();
         let mut names = BTreeSet::new();
         for (index, (row, origin)) in
             typed.room_types.into_iter().zip(form.origins("/room_types")).enumerate()
@@ -71,18 +71,30 @@ pub(super) async fn edit_all(editor: Editor<'_>) -> Result<Outcome, PageError> {
             let all = if shown.get(at).is_some_and(|old| old.numbers == row.numbers) {
                 own.clone()
             } else {
-                numbers(&row.numbers)
+                numbers(context.locale, &row.numbers).unwrap_or_else(|why| {
+                    reject("numbers", why);
+                    own.clone()
+                })
             };
-            if let Some(gone) = own.iter().find(|number| !all.contains(number)) {
-                reject("numbers", text!(context.locale, "settings-room-removed", number = gone));
-            }
-            for number in all.iter().filter(|number| !own.contains(number)) {
-                edit.rooms.push((number.clone(), at));
-                if !taken.insert(number.clone()) {
+            for number in &all {
+                if !listed.insert(number.clone()) {
                     reject("numbers", text!(context.locale, "settings-room-twice", number = number));
                 }
+                edit.rooms.extend((!own.contains(number)).then(|| (number.clone(), at)));
             }
-            if row.rooms.is_none() && all.is_empty() && origin.is_none() {
+            for status in &rooms {
+                let number = &status.room.number;
+                let key = match (status.room.room_type == room_type.id, all.contains(number)) {
+                    (true, false) => "settings-room-removed",
+                    (false, true) => "settings-room-twice",
+                    _ => continue,
+                };
+                edit.removed_rooms.push(status.room.id);
+                if !is_unused(status) {
+                    reject("numbers", text!(context.locale, key, number = number));
+                }
+            }
+            if row.rooms.is_none() && all.is_empty() && (origin.is_none() || !own.is_empty()) {
                 reject("numbers", text!(context.locale, "settings-no-rooms"));
             }
             if row.active && !names.insert(row.name.clone()) {
@@ -93,6 +105,15 @@ pub(super) async fn edit_all(editor: Editor<'_>) -> Result<Outcome, PageError> {
         }
     });
     saved.await
+}
+
+/// Whether a room is as it was added, so that nothing is lost if a slip in the numbers removes it.
+fn is_unused(RoomStatus { room, is_occupied, .. }: &RoomStatus) -> bool {
+    room.version == 1
+        && !is_occupied
+        && room.feeds.is_empty()
+        && room.outages.is_empty()
+        && room.faults.is_empty()
 }
 
 #[derive(Clone, Input)]
@@ -130,8 +151,11 @@ pub(crate) async fn edit_one(editor: Editor<'_>, id: RoomTypeId) -> Result<Outco
     saved.await
 }
 
-/// Reads `1-3, 12a, Garden`.
-pub(crate) fn numbers(typed: &str) -> Vec<String> {
+/// Reads `1-3, 12a 14, Garden 2`.
+///
+/// # Errors
+/// The words for a part such as `1 to 6`, which is hardly the name of one room.
+pub(crate) fn numbers(locale: Locale, typed: &str) -> Result<Vec<String>, String> {
     let range = |part: &str| {
         let (first, last) = part.split_once(['-', '–']).map(|(first, last)| (first.trim(), last.trim()))?;
         let numbers = first.parse::<u32>().ok()?..=last.parse().ok()?;
@@ -139,15 +163,22 @@ pub(crate) fn numbers(typed: &str) -> Vec<String> {
         (!numbers.is_empty())
             .then(|| numbers.take(NUMBERED_ROOMS_MAX + 1).map(|number| format!("{number:0width$}")).collect())
     };
-    let parts = typed
-        .split([',', ';', '\n'])
-        .map(str::trim)
-        .filter(|part| !part.is_empty())
-        .take(NUMBERED_ROOMS_MAX + 1);
-    parts
-        .flat_map(|part| range(part).unwrap_or_else(|| vec![part.replace(char::is_control, " ")]))
-        .take(NUMBERED_ROOMS_MAX + 1)
-        .collect()
+    let mut all = Vec::new();
+    for part in typed.split([',', ';', '\n']).map(str::trim) {
+        let joined = part.split(['-', '–']).map(str::trim).collect::<Vec<_>>().join("-");
+        let words: Vec<_> = joined.split_whitespace().collect();
+        let is_number = |word: &&&str| word.starts_with(|first: char| first.is_ascii_digit());
+        let names = match words.iter().filter(is_number).count() {
+            count if count == words.len() => words,
+            0 | 1 => vec![part],
+            _ => return Err(text!(locale, "settings-rooms-unclear", typed = part)),
+        };
+        let rooms = names
+            .into_iter()
+            .flat_map(|name| range(name).unwrap_or_else(|| vec![name.replace(char::is_control, " ")]));
+        all.extend(rooms.take(NUMBERED_ROOMS_MAX + 1 - all.len()));
+    }
+    Ok(all)
 }
 
 /// The reverse of [`numbers`].
@@ -170,7 +201,7 @@ mod tests {
     #[test]
     fn ranges_of_numbers_are_expanded() {
         assert_eq!(
-            numbers("08 - 10, 12a;Garden-view, 3-1,"),
+            numbers(Locale::DEFAULT, "08 - 10, 12a;Garden-view, 3-1,").unwrap(),
             ["08", "09", "10", "12a", "Garden-view", "3-1"]
         );
     }
@@ -178,7 +209,7 @@ mod tests {
     #[test]
     fn numbers_are_shown_as_they_are_typed() {
         for typed in ["1-12, 14, 15, Loft", "08-11, 101-103", ""] {
-            assert_eq!(ranges(&numbers(typed)), typed);
+            assert_eq!(ranges(&numbers(Locale::DEFAULT, typed).unwrap()), typed);
         }
     }
 }
