@@ -34,6 +34,7 @@ struct Selection {
 #[derive(Clone, Input)]
 struct Undo {
     from: Date,
+    room: Option<RoomTypeId>,
     #[input(Int<0, { u32::MAX as i64 }>)]
     number: u32,
 }
@@ -41,6 +42,8 @@ struct Undo {
 #[derive(Serialize)]
 struct RatesPage<'a> {
     from: Date,
+    /// The room type that the form changes.
+    selected: Option<String>,
     before: Date,
     after: Date,
     currency: String,
@@ -149,7 +152,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         let request = SetCalendar { expect, allows_zero_price, ..SetCalendar::new(hotel, edits) };
         match client.call(&keyed, request).await {
             Ok(_) => {
-                let rates = desk.href(&format!("/rates?from={from}"));
+                let rates = address(&desk, from, room.map(|room| room.id));
                 return Ok(context.redirect_with(&rates, "", text!(locale, "desk-calendar-updated")));
             }
             Err(group::Failure::Refused(_)) if is_outdated => {
@@ -188,6 +191,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     });
     let page = RatesPage {
         from,
+        selected: room.map(|room| room.id.to_string()),
         before: from.plus_days(-NIGHTS),
         after: from.plus_days(NIGHTS),
         currency: desk.hotel.currency.to_string(),
@@ -273,9 +277,13 @@ fn room_rates<'a>(
 
 #[handler]
 pub(super) async fn undo(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let Undo { from, number } = Form::of_button(&context, &fields)?;
+    let Undo { from, room, number } = Form::of_button(&context, &fields)?;
     let desk = Desk::of(&mut context, scope::RATES_WRITE).await?;
     let command = UndoCalendarChange { hotel: desk.hotel.id, number };
-    desk.act(&mut context, command, "desk-calendar-change-undone", &desk.href(&format!("/rates?from={from}")))
-        .await
+    desk.act(&mut context, command, "desk-calendar-change-undone", &address(&desk, from, room)).await
+}
+
+/// The page with the same nights and room type.
+fn address(desk: &Desk, from: Date, room: Option<RoomTypeId>) -> String {
+    desk.href(&format!("/rates?from={from}{}", room.map(|room| format!("&room={room}")).unwrap_or_default()))
 }

@@ -97,12 +97,13 @@ pub(super) fn read(
     let Some(room) = room else { return Ok((form, None)) };
     let plans = || room.rate_plans.iter().filter(|plan| plan.active);
     // A link has only some of the fields. Of two with the same name, the first counts.
-    fields.0.push(("first".into(), from.to_string()));
+    fields.0.push(("first".into(), from.max(desk.today).to_string()));
     fields.0.push(("last".into(), fields.one::<Date, _>("first").unwrap_or(from).to_string()));
     fields
         .0
         .extend(plans().enumerate().map(|(row, plan)| (format!("prices.{row}.plan"), plan.id.to_string())));
-    if !fields.has("weekday") {
+    // A browser sends nothing for boxes without a tick, so the form says that it has them.
+    if !fields.has("weekday") && !fields.has("has_weekdays") {
         fields.0.extend((0..7).map(|day| ("weekday".into(), day.to_string())));
     }
     if context.is_posted() {
@@ -136,6 +137,12 @@ pub(super) fn read(
     };
     let is_empty =
         restrictions == RestrictionsChange::default() && typed.rooms.is_none() && prices.is_empty();
+    if !is_empty && typed.first < desk.today {
+        form.reject("/first", text!(locale, "desk-night-is-over", today = format::day(locale, desk.today)));
+    }
+    if typed.weekday.is_empty() {
+        form.reject("/weekday", text!(locale, "desk-no-weekday"));
+    }
     let mut change = CalendarChange { rooms: typed.rooms.map(Some), ..CalendarChange::default() };
     if typed.only.is_empty() {
         // A room type has no maximum stay of its own, so each of its rate plans gets it.
