@@ -26,6 +26,9 @@ pub(super) struct ImportAnswers {
     /// The button that was pressed.
     #[input(default)]
     pub import: bool,
+    /// The number of the file's reservations that the hotel had at the preview.
+    #[input(input::Int<0, { u32::MAX as i64 }>, default)]
+    pub known: u32,
 }
 
 #[derive(Clone, Input)]

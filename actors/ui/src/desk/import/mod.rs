@@ -4,7 +4,7 @@ mod choices;
 
 use std::time::Duration;
 
-use contracts::reservations::ExternalReservation;
+use contracts::reservations::{ExternalReservation, GetNightAudit};
 use contracts::scope;
 use domain::{Date, Money};
 use group::Call;
@@ -101,11 +101,16 @@ pub(super) async fn upload(mut context: PageContext, parts: Multipart) -> Result
     let summary = import::run(context.client(), &call, &desk.hotel, &layout, &mut sent, mode).await?;
     if mode == Mode::Import && summary.errors.is_empty() {
         // If the form is posted twice, the second import finds the reservations of the first.
-        let count = summary.created + summary.unchanged;
+        let count = summary.created + summary.unchanged.saturating_sub(answers.known);
+        let mut is_overbooked = !summary.overbooked.is_empty();
+        if summary.created < count {
+            let audit = context.find(&desk.call, GetNightAudit { hotel: desk.hotel.id }).await?;
+            is_overbooked |= !audit.overbookings.is_empty();
+        }
         let reservations = text!(locale, "desk-count-reservations", reservations = count);
-        let (tone, warning) = match summary.overbooked.is_empty() {
-            true => ("", String::new()),
-            false => ("heed", format!(" {}", text!(locale, "desk-import-overbooked"))),
+        let (tone, warning) = match is_overbooked {
+            false => ("", String::new()),
+            true => ("heed", format!(" {}", text!(locale, "desk-import-overbooked"))),
         };
         let done = text!(locale, "desk-import-done", reservations = reservations, warning = warning);
         return Ok(context.redirect_with(&desk.href("/chart"), tone, done));
