@@ -26,6 +26,11 @@ fn invite(turn: &mut Turn<'_>, request: &InviteStaff) -> Result<(), Refusal> {
     require_manager(turn, hotel)?;
     check_email(email).map_err(Refusal::Invalid)?;
     let key = address_key(email);
+    // Accepting it would replace the role, and could leave the hotel without a manager.
+    let is_own = |own: AccountRecord| address_key(&own.email) == key && own.roles.hotels.contains_key(&hotel);
+    if own_account(turn).is_ok_and(|(_, own)| is_own(own)) {
+        return Err(Refusal::OwnRole);
+    }
     let now = turn.now();
     let lifetime_secs = INVITATION_DAYS * 24 * 3600;
     if let Some(earlier) = turn.get(&INVITATIONS, &(key.clone(), hotel)) {
@@ -58,6 +63,7 @@ fn remove(turn: &mut Turn<'_>, request: &RemoveStaff) -> Result<(), Refusal> {
     let RemoveStaff { hotel, user } = *request;
     let mut account = colleague(turn, hotel, user)?;
     if account.roles.hotels.remove(&hotel).is_some() {
+        revoke_open(turn, &account.email, hotel);
         roles_changed(turn, audit, user, &mut account);
     }
     Ok(())
@@ -73,6 +79,7 @@ fn set_role(turn: &mut Turn<'_>, request: &SetStaffRole) -> Result<(), Refusal> 
     if std::mem::replace(present, role) != role {
         roles_changed(turn, audit, user, &mut account);
     }
+    revoke_open(turn, &account.email, hotel);
     Ok(())
 }
 
@@ -80,11 +87,16 @@ fn set_role(turn: &mut Turn<'_>, request: &SetStaffRole) -> Result<(), Refusal> 
 fn revoke_invitation(turn: &mut Turn<'_>, request: &RevokeInvitation) -> Result<(), Refusal> {
     require_manager(turn, request.hotel)?;
     check_email(&request.email).map_err(Refusal::Invalid)?;
-    let key = (address_key(&request.email), request.hotel);
+    revoke_open(turn, &request.email, request.hotel);
+    Ok(())
+}
+
+/// Revokes the invitation to an address, if there is one. After a decision about a member's role, accepting it would undo that.
+fn revoke_open(turn: &mut Turn<'_>, email: &str, hotel: HotelId) {
+    let key = (address_key(email), hotel);
     if let Some(invitation) = turn.get(&INVITATIONS, &key) {
         revoke(turn, &key, &invitation);
     }
-    Ok(())
 }
 
 /// Removes the invitations by a user or client to the hotels that they no longer manage.
@@ -96,7 +108,7 @@ pub(crate) fn withdraw_invitations(turn: &mut Turn<'_>, inviter: &str, manages: 
     }
 }
 
-/// The caller's account gets the roles to which its address was invited. Whoever is staff already keeps the role.
+/// The caller's account gets the roles to which its address was invited.
 #[group::handler]
 fn accept(turn: &mut Turn<'_>, request: &AcceptInvitations) -> Result<(), Refusal> {
     let (_, account) = own_account(turn)?;
@@ -112,9 +124,7 @@ fn accept(turn: &mut Turn<'_>, request: &AcceptInvitations) -> Result<(), Refusa
         return Err(Refusal::NotInvited);
     }
     let mut roles = account.roles;
-    for ((_, hotel), invitation) in valid {
-        roles.hotels.entry(*hotel).or_insert(invitation.role);
-    }
+    roles.hotels.extend(valid.map(|((_, hotel), invitation)| (*hotel, invitation.role)));
     // Any sign-in will do: the new roles end all sessions of the account.
     set_roles(turn, emit, SetRoles { email: account.email, roles, kept_hotels: Vec::new(), expect: None })?;
     for ((_, hotel), _) in &invitations {
