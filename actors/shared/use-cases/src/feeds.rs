@@ -36,13 +36,17 @@ pub async fn add(
     NewFeed { room, channel, url }: NewFeed,
 ) -> Result<(Feed, String), Failure<Refusal>> {
     let key = key(client, call, hotel, room).await?;
-    let url = url.strip_prefix("webcal://").map(|rest| format!("https://{rest}")).unwrap_or(url);
-    let url: String =
-        outbound::check_url(&url, rule).map_err(|_| Failure::Refused(Refusal::InvalidFeedUrl))?.into();
-    let url = FeedUrl { hash: protocol::codec::hash128(&[url.as_bytes()]), sealed: secrets.seal(&url, None) };
+    let url = sealed(&url, secrets, rule).ok_or(Failure::Refused(Refusal::InvalidFeedUrl))?;
     let feed = client.call(call, AddFeed { hotel, room, channel, url }).await?;
     let path = key.path_for(feed.id);
     Ok((feed, path))
+}
+
+/// A typed address as it is stored. `None` if the rule forbids it.
+pub fn sealed(typed: &str, secrets: &Seal, rule: AddressRule) -> Option<FeedUrl> {
+    let https = typed.strip_prefix("webcal://").map(|rest| format!("https://{rest}"));
+    let url: String = outbound::check_url(https.as_deref().unwrap_or(typed), rule).ok()?.into();
+    Some(FeedUrl { hash: protocol::codec::hash128(&[url.as_bytes()]), sealed: secrets.seal(&url, None) })
 }
 
 /// By id.

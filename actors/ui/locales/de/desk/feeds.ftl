@@ -1,4 +1,6 @@
 desk-calendar-added = Der Kalender wird gelesen. Importieren Sie jetzt die zugehörige Adresse von dieser Seite im Portal.
+desk-calendar-address-taken = Zimmer { $number } liest diese Adresse bereits. Kopieren Sie beim Portal die Adresse dieses Zimmers.
+desk-calendar-is-shared = Das Portal verkauft diese Zimmer zusammen, jede Buchung sperrt also alle
 desk-calendar-removed = Der Kalender wird nicht mehr gelesen und schließt keine Nächte mehr.
 desk-calendar-last-read = Gelesen am { $fetched_at }. Geschlossene Nächte: { $nights }.
 desk-calendar-unreadable-events = Nicht lesbare Einträge: { $events }.

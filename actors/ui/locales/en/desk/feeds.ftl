@@ -1,4 +1,6 @@
 desk-calendar-added = The calendar is being read. Now import its address below at the portal.
+desk-calendar-address-taken = Room { $number } already reads this address. At the portal, copy this room’s own.
+desk-calendar-is-shared = The portal sells these rooms together, so each booking closes all of them
 desk-calendar-removed = The calendar is no longer read, and no longer closes any nights.
 desk-calendar-last-read = Read on { $fetched_at }. Closed nights: { $nights }.
 desk-calendar-unreadable-events = Entries that cannot be read: { $events }.

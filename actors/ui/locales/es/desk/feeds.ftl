@@ -1,4 +1,6 @@
 desk-calendar-added = Se está leyendo el calendario. Ahora importe en el portal la dirección de abajo.
+desk-calendar-address-taken = La habitación { $number } ya lee esta dirección. Copie en el portal la de esta habitación.
+desk-calendar-is-shared = El portal vende estas habitaciones juntas, así que cada reserva las cierra todas
 desk-calendar-removed = El calendario ya no se lee ni cierra noches.
 desk-calendar-last-read = Leído el { $fetched_at }. Noches cerradas: { $nights }.
 desk-calendar-unreadable-events = Entradas ilegibles: { $events }.

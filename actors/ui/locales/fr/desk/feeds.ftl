@@ -1,4 +1,6 @@
 desk-calendar-added = Le calendrier est en cours de lecture. Importez maintenant l’adresse ci-dessous sur la plateforme.
+desk-calendar-address-taken = La chambre { $number } lit déjà cette adresse. Copiez sur la plateforme celle de cette chambre.
+desk-calendar-is-shared = La plateforme vend ces chambres ensemble : chaque réservation les ferme toutes
 desk-calendar-removed = Le calendrier n’est plus lu et ne ferme plus aucune nuit.
 desk-calendar-last-read = Lu le { $fetched_at }. Nuits fermées : { $nights }.
 desk-calendar-unreadable-events = Entrées illisibles : { $events }.

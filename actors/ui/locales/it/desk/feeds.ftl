@@ -1,4 +1,6 @@
 desk-calendar-added = Lettura del calendario in corso. Ora importi sul portale l’indirizzo qui sotto.
+desk-calendar-address-taken = La camera { $number } legge già questo indirizzo. Copi dal portale quello di questa camera.
+desk-calendar-is-shared = Il portale vende queste camere insieme, quindi ogni prenotazione le chiude tutte
 desk-calendar-removed = Il calendario non viene più letto e non chiude più alcuna notte.
 desk-calendar-last-read = Letto il { $fetched_at }. Notti chiuse: { $nights }.
 desk-calendar-unreadable-events = Voci illeggibili: { $events }.

@@ -1,4 +1,6 @@
 desk-calendar-added = O calendário está a ser lido. Importe agora no portal o endereço abaixo.
+desk-calendar-address-taken = O quarto { $number } já lê este endereço. Copie no portal o deste quarto.
+desk-calendar-is-shared = O portal vende estes quartos em conjunto, pelo que cada reserva fecha todos
 desk-calendar-removed = O calendário já não é lido nem fecha noites.
 desk-calendar-last-read = Lido em { $fetched_at }. Noites fechadas: { $nights }.
 desk-calendar-unreadable-events = Entradas ilegíveis: { $events }.

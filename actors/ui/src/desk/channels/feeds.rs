@@ -22,6 +22,8 @@ struct ChosenFeed {
 struct FeedsPage {
     feeds: Vec<FeedEntry>,
     has_rooms: bool,
+    /// Whether another room reads the address in the form.
+    is_address_taken: bool,
     form: FormView,
 }
 template!(FeedsPage, "desk/channels/feeds.html");
@@ -31,6 +33,7 @@ struct FeedEntry {
     id: String,
     number: String,
     channel: String,
+    portal_address: Option<String>,
     calendar_url: String,
     is_stale: bool,
     fetched_at: Option<String>,
@@ -57,22 +60,41 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let rooms: Vec<_> = desk.rooms(&context).await?.into_iter().map(|status| status.room).collect();
     let mut form = Form::<NewFeed>::new(&context);
     form.offer("/room_id", rooms.iter().map(|room| Choice::new(room.id, &room.number)));
-    if let Some(new) = form.submitted(&context, &fields)? {
-        let site = &context.site.dependencies;
+    let listed = feeds::list(&client, &desk.call, hotel).await?;
+    let site = &context.site.dependencies;
+    let new = form.submitted(&context, &fields)?;
+    // Mostly the last room's address was pasted again. But a listing of the whole house does close several rooms.
+    let other_room = new.as_ref().filter(|_| !fields.has("is_shared")).and_then(|new| {
+        let hash = feeds::sealed(&new.url, &site.channel_secrets, site.feed_addresses)?.hash;
+        let (other, _) = listed.iter().find(|(feed, _)| feed.room != new.room && feed.url.hash == hash)?;
+        rooms.iter().find(|room| room.id == other.room)
+    });
+    if let Some(room) = other_room {
+        form.reject("/url", text!(locale, "desk-calendar-address-taken", number = &room.number));
+    } else if let Some(new) = new {
         let added =
             feeds::add(&client, &desk.call, &site.channel_secrets, site.feed_addresses, hotel, new).await;
         if form.outcome_beside("/url", added)?.is_some() {
             return Ok(context.redirect_with(&href, "", text!(locale, "desk-calendar-added")));
         }
     }
-    let listed = feeds::list(&client, &desk.call, hotel).await?;
     let mut feeds = Vec::new();
     for room in &rooms {
         let own = listed.iter().filter(|(feed, _)| feed.room == room.id);
         feeds.extend(own.map(|(feed, path)| entry(&context, &desk, room, feed, path)));
     }
-    let page = FeedsPage { feeds, has_rooms: !rooms.is_empty(), form: form.view() };
+    let is_address_taken = other_room.is_some();
+    let page = FeedsPage { feeds, has_rooms: !rooms.is_empty(), is_address_taken, form: form.view() };
     desk.show(&mut context, Section::Channels, &text!(locale, "desk-channels-feeds"), &page)
+}
+
+/// The address opens the portal's calendar. Its host and four characters are enough to compare it with the portal's page.
+fn abbreviated_address(context: &PageContext, feed: &Feed) -> Option<String> {
+    let secrets = &context.site.dependencies.channel_secrets;
+    let address: String = secrets.open(&feed.url.sealed, context.now).ok()?;
+    let name = address.trim_end_matches(".ics");
+    let end = name.get(name.len().checked_sub(4)?..)?;
+    Some(format!("{}…{end}", address.parse::<poem::http::Uri>().ok()?.host()?))
 }
 
 fn entry(context: &PageContext, desk: &Desk, room: &Room, feed: &Feed, path: &str) -> FeedEntry {
@@ -80,6 +102,7 @@ fn entry(context: &PageContext, desk: &Desk, room: &Room, feed: &Feed, path: &st
         id: feed.id.to_string(),
         number: room.number.clone(),
         channel: feed.channel.clone(),
+        portal_address: abbreviated_address(context, feed),
         calendar_url: format!("{}{path}", context.site.dependencies.public_url),
         is_stale: context.now >= feed.stale_at(),
         fetched_at: feed
