@@ -16,6 +16,14 @@ group::trees!(
             (review.status == ReviewStatus::Pending).then_some((review.written_at, *id))
         }),
     );
+    /// The number of a hotel's reviews among them.
+    pub(crate) const PENDING_COUNTS: Counter<HotelId> = Index::counter(
+        46,
+        "pending reviews, counted",
+        &REVIEWS.entries(|_, ReviewRow::V1(review)| {
+            (review.status == ReviewStatus::Pending).then_some((review.hotel, 1_u64))
+        }),
+    );
     /// The published reviews of a hotel, by the time at which they were written.
     pub(crate) const PUBLISHED: Index<(HotelId, Timestamp, ReviewId)> = Index::new(
         42,

@@ -12,7 +12,7 @@ use group::View;
 use protocol::{Principal, Timestamp};
 
 use super::LIMIT_MAX;
-use crate::reviews::{PENDING, PUBLISHED, PUBLISHED_COUNTS, REVIEWS, StoredReview};
+use crate::reviews::{PENDING, PENDING_COUNTS, PUBLISHED, PUBLISHED_COUNTS, REVIEWS, StoredReview};
 use crate::state::HOTELS;
 
 /// The published reviews of a hotel, the latest first.
@@ -25,7 +25,8 @@ pub(super) fn of_hotel(view: &View<'_>, request: &ListReviews) -> ReviewPage {
         .scan_after(&PUBLISHED, &prefix, &after, true)
         .take(usize::from(request.limit.clamp(1, LIMIT_MAX)) + 1);
     let count = view.get(&PUBLISHED_COUNTS, &hotel).unwrap_or_default() as u32;
-    page(view, keys.map(|((_, at, id), ())| (at, id)), request.limit, count)
+    let pending = view.get(&PENDING_COUNTS, &hotel).unwrap_or_default() as u32;
+    ReviewPage { pending, ..page(view, keys.map(|((_, at, id), ())| (at, id)), request.limit, count) }
 }
 
 /// The reviews that wait for a decision, the oldest first.
@@ -58,7 +59,7 @@ fn page(
     let next = positions.next().and(listed.last().copied());
     let mut names = Names::default();
     let reviews = listed.into_iter().filter_map(|(_, id)| names.shown(view, id)).collect();
-    ReviewPage { reviews, next, count }
+    ReviewPage { reviews, next, count, pending: 0 }
 }
 
 /// The names of hotels, each read once.

@@ -45,6 +45,7 @@ impl Decision {
 
 #[derive(Serialize)]
 struct ReviewsPage<'a> {
+    pending: u32,
     list: ReviewList<'a>,
 }
 template!(ReviewsPage<'_>, "desk/reviews.html");
@@ -98,7 +99,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         if form.value.review == review.id { &form } else { &stored }.view_for(review.id)
     });
     let title = text!(context.locale, "desk-reviews");
-    desk.show(&mut context, Section::Reviews, &title, &ReviewsPage { list })
+    desk.show(&mut context, Section::Reviews, &title, &ReviewsPage { pending: page.pending, list })
 }
 
 /// The reviews of all hotels that wait for a decision, and the forms that publish or reject them.

@@ -214,6 +214,8 @@ pub struct ReviewPage {
     pub next: Option<ReviewPosition>,
     /// The number of reviews on all pages.
     pub count: u32,
+    /// In the list of a hotel: the number of its reviews that wait for a decision.
+    pub pending: u32,
 }
 
 /// Reads the review of a stay, for services that have checked that the caller may see the reservation.

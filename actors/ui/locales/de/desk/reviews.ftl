@@ -15,3 +15,7 @@ desk-reviews-to-check = Zu prüfende Bewertungen
 desk-save-reply = Antwort speichern
 desk-reply-hint = Sie erscheint öffentlich unter der Bewertung. Leeren Sie das Feld, um sie zu entfernen.
 desk-no-reviews = Es gibt noch keine Bewertungen. Gäste können nach dem Check-out eine schreiben.
+desk-reviews-pending = { $count ->
+    [one] { $count } Bewertung wartet auf die Prüfung durch einen Administrator. Sie erscheint hier, sobald sie veröffentlicht ist.
+   *[other] { $count } Bewertungen warten auf die Prüfung durch einen Administrator. Sie erscheinen hier, sobald sie veröffentlicht sind.
+    }

@@ -15,3 +15,7 @@ desk-reviews-to-check = Reviews to check
 desk-save-reply = Save reply
 desk-reply-hint = It is shown publicly below the review. Leave it empty to remove it.
 desk-no-reviews = There are no reviews yet. Guests can write one after they have checked out.
+desk-reviews-pending = { $count ->
+    [one] { $count } review is waiting for an administrator’s check. It appears here once it is published.
+   *[other] { $count } reviews are waiting for an administrator’s check. They appear here once they are published.
+    }

@@ -13,3 +13,7 @@ desk-reviews-to-check = Opiniones por revisar
 desk-save-reply = Guardar respuesta
 desk-reply-hint = Se muestra públicamente bajo la opinión. Déjela vacía para quitarla.
 desk-no-reviews = Aún no hay opiniones. Los huéspedes pueden escribir una después del check-out.
+desk-reviews-pending = { $count ->
+    [one] { $count } opinión espera la revisión de un administrador. Aparecerá aquí cuando se publique.
+   *[other] { $count } opiniones esperan la revisión de un administrador. Aparecerán aquí cuando se publiquen.
+    }

@@ -13,3 +13,7 @@ desk-reviews-to-check = Avis à vérifier
 desk-save-reply = Enregistrer la réponse
 desk-reply-hint = Elle s’affiche publiquement sous l’avis. Laissez vide pour la retirer.
 desk-no-reviews = Aucun avis pour l’instant. Les clients peuvent en laisser un après leur check-out.
+desk-reviews-pending = { $count ->
+    [one] { $count } avis attend la vérification d’un administrateur. Il apparaîtra ici une fois publié.
+   *[other] { $count } avis attendent la vérification d’un administrateur. Ils apparaîtront ici une fois publiés.
+    }

@@ -13,3 +13,7 @@ desk-reviews-to-check = Recensioni da controllare
 desk-save-reply = Salva risposta
 desk-reply-hint = È visibile a tutti sotto la recensione. Lasci vuoto per rimuoverla.
 desk-no-reviews = Ancora nessuna recensione. Gli ospiti possono scriverne una dopo il check-out.
+desk-reviews-pending = { $count ->
+    [one] { $count } recensione attende il controllo di un amministratore. Comparirà qui dopo la pubblicazione.
+   *[other] { $count } recensioni attendono il controllo di un amministratore. Compariranno qui dopo la pubblicazione.
+    }

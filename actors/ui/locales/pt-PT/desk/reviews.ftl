@@ -13,3 +13,7 @@ desk-reviews-to-check = Avaliações a verificar
 desk-save-reply = Guardar resposta
 desk-reply-hint = É mostrada publicamente por baixo da avaliação. Deixe em branco para a remover.
 desk-no-reviews = Ainda não há avaliações. Os hóspedes podem escrever uma após o check-out.
+desk-reviews-pending = { $count ->
+    [one] { $count } avaliação aguarda a verificação de um administrador. Aparece aqui depois de publicada.
+   *[other] { $count } avaliações aguardam a verificação de um administrador. Aparecem aqui depois de publicadas.
+    }
