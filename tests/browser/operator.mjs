@@ -81,9 +81,14 @@ export async function failover() {
   await page.locator('th[data-node="n1"] .pill', { hasText: "down" }).waitFor();
   await page.waitForFunction(() => document.querySelectorAll(".replica.leads:not(.away)").length === document.querySelectorAll(".map tbody tr").length);
   await shoot(page, "operate-killed");
+  await page.locator('button[aria-label="Kill n3"]').click();
+  await page.locator(".panel", { hasText: /groups would lose their quorum: auth\/0, .*users\/0/ }).waitFor();
+  await page.locator(".panel button", { hasText: "Close" }).click();
+  await page.locator(".attention", { hasText: "n1 is down" }).waitFor();
   await page.locator(".overview button", { hasText: "Start n1" }).click();
   await page.locator('th[data-node="n1"] .pill', { hasText: "up" }).waitFor();
   await page.locator(".overview .pill", { hasText: "healthy" }).waitFor();
+  assert.doesNotMatch(await page.locator(".attention").textContent(), /is down/);
 
   await view(page, "Administration");
   await page.locator("summary", { hasText: "Archives" }).click();

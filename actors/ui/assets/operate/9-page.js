@@ -48,8 +48,10 @@ function draw() {
   lastState = state;
   map.classList.toggle("outdated", isCutOff);
   const down = cluster.nodes.filter((node) => node.state === "down").map((node) => node.name);
-  fill(overview, JSON.stringify([name, state, epoch, version, here, mayManage(), down, !cluster.outage]), () => [
-    h("span", { className: "row" }, pill(state, tones[state] ?? "bad"), h("span", { className: "soft small" }, `${name} · version ${version} · answered by ${here}`)),
+  // Guests can book despite some problems, such as a failed check or a full disk, but the summary must not hide them.
+  const faults = state === "healthy" && cluster.problems.length ? `, with ${count(cluster.problems.length, "problem")}` : "";
+  fill(overview, JSON.stringify([name, state, faults, epoch, version, here, mayManage(), down, !cluster.outage]), () => [
+    h("span", { className: "row" }, pill(state + faults, faults ? "heed" : tones[state] ?? "bad"), h("span", { className: "soft small" }, `${name} · version ${version} · answered by ${here}`)),
     down.length && !cluster.outage ? bringBack(down) : "",
     cluster.nodes.length > 1 && !down.length && !isInTrouble() && mayManage() ? button("Rebalance", doing(planRebalance), "second") : "",
   ]);
@@ -100,19 +102,23 @@ function changed(event, data) {
     const known = (cluster?.moves ?? []).filter((move) => !data.moves.some((one) => one.id === move.id));
     cluster = { ...data, moves: [...data.moves, ...known] };
   }
+  const before = event === "node" ? cluster.nodes.find((node) => node.name === data.name) : event === "group" && ofGroup(data.group);
   if (event === "node") put(cluster.nodes, "name", data);
   if (event === "group") put(cluster.groups, "group", data);
   if (event === "move") put(cluster.moves, "id", data);
   if (event === "leader") Object.assign(ofGroup(data.group) ?? {}, { leader: data.leader, term: data.term });
-  // The events do not have the state of the whole, which is read again after some seconds.
-  if (event === "node" || event === "group") {
-    cluster.state = ["unavailable", "degraded"].find((state) => cluster.groups.some((group) => group.state === state))
-      ?? (cluster.nodes.some((node) => node.state === "down") ? "degraded" : "healthy");
-  }
+  // The events have neither the state of the whole nor its sentences, so they only make the summary worse. A better one is read with
+  // its sentences.
+  const isDegraded = cluster.groups.some((group) => group.state === "degraded") || cluster.nodes.some((node) => node.state === "down");
+  if (cluster.groups.some((group) => group.state === "unavailable")) cluster.state = "unavailable";
+  else if (isDegraded && cluster.state === "healthy") cluster.state = "degraded";
   live.textContent = "live";
   isCutOff = false;
   draw();
-  const wait = Math.max(500, refreshed + 5_000 - Date.now());
+  // Figures can wait, but the summary follows a row's new state at once.
+  const isUrgent = before && before.state !== data.state;
+  if (isUrgent) { clearTimeout(refreshing); refreshing = null; }
+  const wait = isUrgent ? 200 : Math.max(500, refreshed + 5_000 - Date.now());
   if (event !== "snapshot") refreshing ??= setTimeout(() => { refreshing = null; refresh().catch(() => {}); }, wait);
 }
 

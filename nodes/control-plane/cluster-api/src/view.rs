@@ -14,6 +14,9 @@ use replica::{ObservedNode, ReplicaStatus};
 use crate::local_view::{Connections, LocalView, replicas_of};
 use crate::{attention, outage};
 
+/// More names may not fit into the 4,000 characters of `unsafe_because`.
+const GROUPS_NAMED_MAX: usize = 200;
+
 /// The cluster's identity, for when the directory does not answer.
 #[derive(Debug, Clone)]
 pub struct ClusterIdentity {
@@ -317,21 +320,21 @@ fn without(node: &str, groups: &[GroupResponse], connections: &Connections) -> (
         let stay = if left < others.len() { "would reach each other" } else { "would be left" };
         Some((left as u32, group.voters / 2 + 1, group.voters, group.group.clone(), stay))
     };
-    let tightest = groups
-        .iter()
-        .filter_map(stands)
-        .min_by_key(|(left, needed, ..)| i64::from(*left) - i64::from(*needed));
-    match tightest {
-        None => ("it has no voter of any group".to_owned(), None),
-        Some((left, needed, voters, group, stay)) => {
-            let lost = (left < needed).then(|| {
-                format!(
-                    "{group} would lose its quorum: {left} of {voters} replicas {stay}, {needed} are needed"
-                )
-            });
-            (format!("quorum {left}/{voters}"), lost)
+    let margins: Vec<_> = groups.iter().filter_map(stands).collect();
+    let tightest = margins.iter().min_by_key(|(left, needed, ..)| i64::from(*left) - i64::from(*needed));
+    let Some((left, needed, voters, _, stay)) = tightest else {
+        return ("it has no voter of any group".to_owned(), None);
+    };
+    let lost = margins.iter().filter(|(left, needed, ..)| left < needed);
+    let lost: Vec<&str> = lost.map(|(.., group, _)| group.as_str()).collect();
+    let why = match lost[..] {
+        [group] => {
+            format!("{group} would lose its quorum: {left} of {voters} replicas {stay}, {needed} are needed")
         }
-    }
+        _ if lost.len() > GROUPS_NAMED_MAX => format!("{} groups would lose their quorum", lost.len()),
+        _ => format!("{} groups would lose their quorum: {}", lost.len(), lost.join(", ")),
+    };
+    (format!("quorum {left}/{voters}"), (!lost.is_empty()).then_some(why))
 }
 
 #[cfg(test)]

@@ -75,6 +75,16 @@ fn a_single_node_is_healthy_and_not_safe_to_stop() {
 }
 
 #[test]
+fn a_node_that_must_not_stop_names_all_groups_that_would() {
+    let mut view = view(&[("n1", true)]);
+    let replicas = &mut status(&mut view, "n1").replicas;
+    replicas.push(ReplicaStatus { group: "pdf/0".into(), ..replicas[0].clone() });
+    let cluster = super::cluster(&identity(true), None, &view);
+    let why = "2 groups would lose their quorum: auth/0, pdf/0";
+    assert_eq!(cluster.nodes[0].unsafe_because.as_deref(), Some(why));
+}
+
+#[test]
 fn effects_held_since_a_restore_need_attention() {
     let mut held = view(&[("n1", true)]);
     status(&mut held, "n1").replicas[0].effects_held = true;
