@@ -71,6 +71,29 @@ async fn a_later_price_is_previewed_and_then_agreed() {
 }
 
 #[tokio::test]
+async fn the_totals_of_a_change_lack_the_nights_of_a_room_that_has_left() {
+    let api = opened().await;
+    let booking = booking(&api).await;
+    let post = async |path: &str, body: Value| {
+        let answer = api.post(&clerk(), &format!("{booking}/{path}"), body).await;
+        assert!(answer.status < 300, "{path}: {}", answer.text);
+        answer.json
+    };
+    let added = post("stays", json!({"stays": [{"offer": offers(&api, 0, 2).await[0]["offer"]}]})).await;
+    post("check-in", json!({})).await;
+    let second = added["stays"][1]["id"].as_str().unwrap();
+    let left = post(&format!("stays/{second}/check-out"), json!({})).await;
+    assert_eq!(left["total"]["amount"], 20_000);
+
+    let price = json!({"amount": 15_000, "per": "night"});
+    let preview = post("agree-price?dry_run=true", price.clone()).await;
+    let made = post("agree-price", price).await;
+    for change in [&preview["change"], &made["change"]] {
+        assert_eq!((&change["total_before"], &change["total"]), (&left["total"], &made["total"]));
+    }
+}
+
+#[tokio::test]
 async fn housekeeping_counts_heads_and_posts_the_minibar_without_seeing_guests() {
     let (api, housekeeper) = (opened().await, with_scope(scope::ROOMS_WRITE));
     let articles = json!({"articles": [{"name": "Beer", "amount": 400}]}).to_string();

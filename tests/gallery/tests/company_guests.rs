@@ -1,0 +1,75 @@
+//! A company pays the rooms, and the guest of each room pays the rest.
+
+use contracts::reservations::{
+    CheckIn, CompanyDetails, CreateCompany, NewLine, Payer, PostLine, Reservation, StayStatus,
+};
+
+use crate::desk_booking::open;
+use crate::front_desk::{FrontDesk, assert_has, euros, part};
+
+/// Books two nights for a company, checks in, and posts a beer to each room.
+async fn with_beers(desk: &mut FrontDesk, rooms: u16, guest_names: &str) -> Reservation {
+    let details = CompanyDetails { name: "Nordwind AG".into(), country: "DE".into(), ..Default::default() };
+    let company = desk.site.as_administrator(CreateCompany { hotel: desk.party.hotel, details }).await.id;
+    let query = format!("company={company}&nights=2&rooms={rooms}&guests={rooms}");
+    let id = desk.book(&query, &[("company", &company.to_string()), ("guest_names", guest_names)]).await.id;
+    desk.site.as_administrator(CheckIn::all(id)).await;
+    for stay in 1..=rooms {
+        let beer = NewLine::Charge { description: "Beer".into(), amount: 500, tax: Default::default() };
+        desk.site.as_administrator(PostLine { stay: Some(stay), ..PostLine::new(id, beer) }).await;
+    }
+    desk.site.reservation(id).await
+}
+
+fn payers_of_beers(booking: &Reservation) -> Vec<Payer> {
+    booking.folio.lines.iter().filter(|line| line.item.is_incidental()).map(|line| line.payer).collect()
+}
+
+#[tokio::test]
+async fn the_first_guest_to_leave_is_asked_to_pay_and_gets_an_invoice() {
+    let mut desk = FrontDesk::start().await;
+    let booking = with_beers(&mut desk, 3, "Ann Able\nBob Baker\nCy Cole").await;
+    assert_eq!(payers_of_beers(&booking), [1, 2, 3].map(Payer::Guest));
+    assert_eq!(booking.booker_totals().due, 0);
+
+    desk.advance(booking.dates().check_out(), 7).await;
+    let today = open(&mut desk.browser, &desk.today).await;
+    let row = part(&today, ">Bob Baker<", "</li>");
+    let warned = desk.submit(row, "/check-out", &[]).await;
+    assert_has(&warned.body, &format!("{} is still to pay.", euros(booking.due_from(Payer::Guest(2)))));
+    let paid = desk.submit(&warned.body, "/payments?payer=guest-2", &[("method", "cash")]).await;
+    let row = part(&paid, "<tr id=\"stay-2\">", "</tr>");
+    let button = row.split_inclusive("</form>").find(|form| form.contains("Invoice and check out"));
+    let page = desk.submit(button.expect("the row has the button"), "/check-out", &[]).await;
+    assert_has(&page.body, "has been issued");
+
+    let after = desk.site.reservation(booking.id).await;
+    let invoiced: Vec<_> = after.valid_invoices().map(|one| after.payer_of_invoice(one)).collect();
+    assert_eq!(invoiced, [Payer::Guest(2)]);
+    let statuses: Vec<_> = after.all_stays().map(|(_, status)| status).collect();
+    assert_eq!(statuses, [StayStatus::InHouse, StayStatus::Departed, StayStatus::InHouse]);
+}
+
+#[tokio::test]
+async fn a_guest_who_leaves_early_is_asked_to_pay_and_gets_an_invoice() {
+    let mut desk = FrontDesk::start().await;
+    let booking = with_beers(&mut desk, 2, "Ann Able\nBob Baker").await;
+    let shown = desk.open(&booking, "/departure?stay=2").await;
+    assert_has(part(&shown, "No fee: ", "</label>"), "€5.00 to pay");
+    desk.submit(&shown.body, "/check-out", &[("fee", "0")]).await;
+
+    let tab = desk.open(&booking, "?payer=guest-2").await;
+    for _ in 0..2 {
+        let page = desk.submit(&tab.body, "/missing-invoice?payer=guest-2", &[]).await;
+        assert_has(&page.body, "has been issued");
+    }
+    assert_eq!(desk.site.reservation(booking.id).await.valid_invoices().count(), 1);
+}
+
+#[tokio::test]
+async fn the_booker_pays_for_a_single_room_unless_it_is_for_somebody_else() {
+    for (name, payer) in [("", Payer::Booker), ("Ann Able", Payer::Guest(1))] {
+        let booking = with_beers(&mut FrontDesk::start().await, 1, name).await;
+        assert_eq!(payers_of_beers(&booking), [payer]);
+    }
+}
