@@ -158,7 +158,10 @@ pub(super) fn settle(
     };
     let payable = if pays_first && due >= *old.currency.charge_limits().start() { due } else { 0 };
     let totals = changed.totals();
+    let released = |version: &Reservation| version.booked_total() - version.total().amount;
     StayChange {
+        released: released(&changed),
+        released_before: released(reservation),
         payable,
         refund: totals.refundable,
         due_at_hotel: (totals.due_for_stay - payable).max(0),
@@ -246,6 +249,8 @@ pub(crate) fn preview(total_before: i64, quote: Quote) -> StayChange {
         payment: None,
         discount_used: 0,
         cancelled_room: None,
+        released: 0,
+        released_before: 0,
     }
 }
 

@@ -156,6 +156,10 @@ pub struct StayChange {
     pub discount_used: i64,
     /// The number of the stay, if the change is the cancellation of one room.
     pub cancelled_room: Option<u16>,
+    /// The price of the nights that early departures and no-shows have released. `quote` still has them, and the folio does not.
+    pub released: i64,
+    /// The same part of `total_before`.
+    pub released_before: i64,
 }
 
 impl StayChange {
