@@ -21,49 +21,17 @@ pub(crate) fn refund_overpayment(turn: &mut Turn<'_>, reservation: &mut Reservat
 }
 
 /// Orders the refund of `amount` from a payer's payments, the latest first and as far as they are at the bank, and returns it.
-///
-/// Refunds that staff is making meanwhile come first. Suppose staff has just prepared to pay out a credit of 6 in cash, and a cancellation
-/// raises that credit to 106: the card gets 100. If the payout never follows, the 6 remain a task. On a card, staff's refund is part of the
-/// ordered total, so it is made once in either order.
 fn refund_payer(turn: &mut Turn<'_>, reservation: &mut Reservation, payer: Payer, amount: i64) -> i64 {
-    // Taxes and incidentals go back the way they came, which is often in cash.
-    let mut tax_left = (-unpaid_at_hotel(reservation, payer)).clamp(0, amount);
-    let stay_amount = amount - tax_left;
     let has_ended = matches!(reservation.status(), Status::Cancelled | Status::NoShow);
     let reason = if has_ended { RefundReason::Cancelled } else { RefundReason::Changed };
     let id = reservation.id;
-    let currency = reservation.currency;
-    let mut stay_left = stay_amount;
-    let accepted = reservation.billing.payments.iter_mut().rev().filter(|payment| payment.is_accepted());
-    let payments: Vec<_> = accepted.filter(|payment| payment.payer == payer).collect();
-    let mut by_staff = Vec::new();
-    for payment in &payments {
-        let own = (payment.prepared - payment.given_back()).clamp(0, stay_left + tax_left);
-        (tax_left, stay_left) = (tax_left - (own - stay_left).max(0), (stay_left - own).max(0));
-        by_staff.push(own);
-    }
-    let mut parts = Vec::new();
-    for (payment, by_staff) in payments.iter().zip(by_staff) {
-        let left = payment.left() - by_staff;
-        let tax = tax_left.min(payment.for_due_at_hotel).min(left);
-        let stay = stay_left.min((left - payment.for_due_at_hotel).max(0));
-        (tax_left, stay_left) = (tax_left - tax, stay_left - stay);
-        parts.push((tax, stay + by_staff));
-    }
-    // Staff may have refunded a payment that would have covered it.
-    let mut uncovered = tax_left + stay_left;
-    for (payment, (tax, stay)) in payments.into_iter().zip(parts) {
-        let other = uncovered.min(payment.left() - tax - stay);
-        uncovered -= other;
-        if tax + stay + other > 0 && payment.is_at_bank() {
-            payment.for_due_at_hotel -= tax;
-            payment.promised = payment.given_back() + tax + stay + other;
-            // The order is for the total, so it replaces the refunds that have failed.
-            payment.refunds.failed = 0;
-            let reason = reason.clone();
-            let amount = Money::new(payment.promised, currency);
-            turn.emit(id.0, RefundPayment { payment: payment.id, reservation: id, amount, reason });
-        }
+    for part in reservation.card_refunds(payer, amount) {
+        let payment = &mut reservation.billing.payments[part.index];
+        payment.for_due_at_hotel -= part.for_due_at_hotel;
+        payment.promised = payment.given_back() + part.amount;
+        // The order is for the total, so it replaces the refunds that have failed.
+        payment.refunds.failed = 0;
+        order(turn, id, payment.id, Money::new(payment.promised, reservation.currency), reason.clone());
     }
     amount
 }
