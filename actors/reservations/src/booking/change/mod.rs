@@ -20,7 +20,7 @@ use protocol::Timestamp;
 use super::dues::collect;
 use super::sale::hold_limits::End;
 use super::sale::{hold_limits, unpaid};
-use super::stay::invite_to_review;
+use super::stay::{assign_room, invite_to_review};
 use super::{cancel_open_payment, mail, record, save};
 use crate::blocks::pick_up;
 use crate::booking::dues::credit::within_rights;
@@ -113,6 +113,7 @@ pub(crate) fn change_stay(turn: &mut Turn<'_>, request: ChangeStay) -> Result<Ch
         pending::begin(turn, &mut reservation, change);
     } else {
         take_effect(turn, &mut reservation, change, now, false);
+        assign_room::continue_upgrades(turn, &mut reservation, Posting::on(now, today));
     }
     let change = reservation.change().expect("a change was just made").clone();
     Ok(ChangedReservation { reservation: save(turn, reservation, now), change })

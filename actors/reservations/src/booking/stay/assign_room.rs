@@ -223,6 +223,43 @@ pub(in crate::booking) fn require_free(
     first.map_or(Ok(displaced), |night| Err(Refusal::RoomTaken { night }))
 }
 
+/// Guests in the house who have a room of another type than the booked one get that type for added nights too, if their room is free or
+/// can be freed. Saving then gives them the room.
+pub(in crate::booking) fn continue_upgrades(
+    turn: &mut Turn<'_>,
+    reservation: &mut Reservation,
+    posting: Posting,
+) {
+    for index in 0..reservation.stays.len() {
+        let Some(stay) = with_continued_upgrade(turn, reservation, &reservation.stays[index]) else {
+            continue;
+        };
+        let mut after = reservation.clone();
+        after.stays[index] = stay;
+        let released = room_nights::of_reservation(reservation);
+        let wanted = room_nights::of_reservation(&after);
+        if room_nights::check_exchange(turn, after.origin.block, &released, &wanted, posting.today).is_ok() {
+            room_nights::exchange(turn, reservation, &released, &wanted, posting.now);
+            *reservation = after;
+        }
+    }
+}
+
+fn with_continued_upgrade(turn: &Turn<'_>, reservation: &Reservation, stay: &Stay) -> Option<Stay> {
+    let kept = stay.nights.iter().rposition(|night| night.room.is_some())? + 1;
+    let (last, added) = (stay.nights[kept - 1], stay.nights.get(kept)?);
+    if stay.state != StayState::InHouse || last.upgrade.is_none() || last.room_type != added.room_type {
+        return None;
+    }
+    let room = turn.get(&ROOMS, &(reservation.hotel, last.room?))?;
+    // As in a swap, stays that were assigned automatically make way.
+    let own = Some((reservation.id, stay.number));
+    require_free(turn, &room, (added.date, stay.check_out()), own, own).ok()?;
+    let mut continued = stay.clone();
+    continued.nights[kept..].iter_mut().for_each(|night| night.upgrade = last.upgrade);
+    Some(continued)
+}
+
 /// Assigns a room to a stay from the night `from` onwards. `None` returns the stay to automatic assignment.
 pub(in crate::booking) fn put_into(stay: &mut Stay, room: Option<&Room>, from: Date) {
     stay.is_room_locked = room.is_some();
