@@ -21,7 +21,7 @@ SECTIONS = {
 }
 # "tasks" contains other sections. The ledger knows neither numbered rooms nor the lines of an invoice. The other lists are compared with
 # the night audit, which has all their rows.
-SKIPPED = ("tasks", "no-room", "outdated", "balances", "cards", "portal-amounts", "uninvoiced")
+SKIPPED = ("tasks", "no-room", "moves", "outdated", "balances", "cards", "portal-amounts", "uninvoiced")
 FREE_ROOMS_NIGHTS = 7
 
 

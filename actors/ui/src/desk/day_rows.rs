@@ -278,6 +278,8 @@ impl Lists<'_> {
             if next.is_empty() { words::stay_status(locale, occupant.status) } else { (String::new(), "") };
         let doors = next.contains(&DeskAction::CheckIn).then_some(self.doors);
         let warning = doors.and_then(|doors| RoomWarning::of(stay.room_type, stay.room, doors));
+        let left = self.doors.rooms.iter().find(|door| Some(door.room.id) == stay.moves_from);
+        let room_move = left.map(|door| text!(locale, "desk-moves-from-room", number = &door.room.number));
         let overstay = (occupant.status == StayStatus::InHouse && stay.last_day < today).then(|| {
             let nights = text!(locale, "nights", nights = today.0.abs_diff(stay.last_day.0));
             text!(locale, "desk-overstay", nights = nights)
@@ -291,7 +293,7 @@ impl Lists<'_> {
             people: text!(locale, "guests", guests = stay.guests),
             until: self.until(stay),
             overstay,
-            warning: warning.map(|warning| words::room_warning(locale, warning)),
+            warning: warning.map(|warning| words::room_warning(locale, warning)).or(room_move),
             word,
             pill,
             buttons,

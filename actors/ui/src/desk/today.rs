@@ -1,4 +1,4 @@
-//! The work of a shift: arrivals, departures, tasks, in-house guests and available rooms. Its figures count rooms, not bookings.
+//! The work of a shift: arrivals, departures, room moves, tasks, in-house guests and available rooms. Its figures count rooms, not bookings.
 
 use contracts::reservations::{
     AuditTask, CalendarNight, Day, DayList, GetCalendar, GetDay, GetReservation, ListedStay, Nights,
@@ -162,6 +162,7 @@ fn sections(lists: &Lists<'_>, day: &Day, date: Date) -> ([Sum; 3], Vec<StayList
     let departures: Vec<_> = stays(DayList::Departures).filter(|stay| !is_awaited(stay)).collect();
     let staying: Vec<_> =
         stays(DayList::Overnight).filter(|stay| stay.check_in != date && !is_awaited(stay)).collect();
+    let moving = stays(DayList::Overnight).filter(|stay| stay.moves_from.is_some()).collect();
     let late =
         day.audit.tasks.iter().filter(|task| is_today && task.0 == AuditTask::OverdueDeparture).count();
     let sums = [
@@ -188,6 +189,7 @@ fn sections(lists: &Lists<'_>, day: &Day, date: Date) -> ([Sum; 3], Vec<StayList
     let mut all = vec![
         lists.of_stays("arrivals", "desk-arrivals", Some("desk-no-arrivals-on-day"), arrivals),
         lists.of_stays("departures", "desk-departures", Some("desk-no-departures-on-day"), departures),
+        lists.of_stays("moves", "desk-room-moves", None, moving),
         lists.of_stays("in-house", "desk-staying-on", Some("desk-no-stayovers"), staying),
         lists.of_stays("no-shows", "desk-no-shows-recorded-today", None, stays(DayList::NoShows).collect()),
     ];

@@ -48,6 +48,8 @@ pub struct ListedStay {
     /// [`Reservation::due_from`] the guest of this room, in minor units.
     pub due: i64,
     pub booking: BookingSummary,
+    /// The room of the night before the date of the list, if the guests leave it on that date for another one, or for none.
+    pub moves_from: Option<RoomId>,
 }
 
 /// The reservation of a [`ListedStay`]. Amounts are in minor units.
@@ -140,6 +142,9 @@ impl ListedStay {
                 keys_obstacle: None,
                 invoice_gap: None,
             },
+            moves_from: stay
+                .room_on(date.plus_days(-1))
+                .filter(|old| takes_place && Some(*old) != night.room),
         }
     }
 }
