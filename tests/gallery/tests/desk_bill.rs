@@ -155,7 +155,10 @@ async fn an_article_is_posted_and_the_check_out_invoices_each_payer() {
     site.advance_hotel_clock(party.hotel, protocol::Timestamp(morning * 1_000)).await;
     for query in ["?payer=guest-2", ""] {
         let page = open(&mut browser, &format!("{booking}{query}")).await;
-        assert!(!page.has("Invoice and check out"), "something is still to pay");
+        // The row of a guest who has paid offers it for that room.
+        let offered = page.body.matches("Invoice and check out").count();
+        assert_eq!(offered, usize::from(query.is_empty()), "something is still to pay");
+        assert!(!page.has("Invoice and check out</button>"), "the header offers it for all rooms");
         submit(&mut browser, &page.body, &format!("/payments{query}"), &[("method", "cash")]).await;
     }
     let page = open(&mut browser, &booking).await;

@@ -40,8 +40,10 @@ pub(crate) fn may_grow(block: &Block, reservation: &Reservation) -> bool {
         || reservation.promo_code() == Some(block.code.as_str());
     is_invited
         && block.takes_guests()
-        && routing.bills_rooms()
-        && block.organiser().is_some_and(|(company, pays)| pays.routing(company) == routing)
+        && routing
+            .rooms
+            .company()
+            .is_some_and(|payer| block.organiser() == Some((payer, routing.company_pays())))
 }
 
 /// Whether a quote is from a block that has its room type on at least one of its nights.

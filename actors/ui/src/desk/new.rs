@@ -327,6 +327,7 @@ async fn book(
             portal: entry,
             replaces: booking.replaces,
             enquiry: booking.enquiry,
+            guests_pay_incidentals: true,
         },
         details: GuestDetails { language: booking.language, ..GuestDetails::default() },
         guest_names: words::read_names(&booking.guest_names),

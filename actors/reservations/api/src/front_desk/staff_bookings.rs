@@ -182,6 +182,8 @@ pub(super) async fn book(
             portal: new.portal,
             enquiry: new.enquiry_id,
             replaces: new.lost_reservation_id,
+            // Clients of `/v1` rely on the booker being the payer until they set the routing.
+            guests_pay_incidentals: false,
         },
         details,
         guest_names,

@@ -132,6 +132,9 @@ pub(crate) fn book_for_guest(turn: &mut Turn<'_>, request: BookForGuest) -> Resu
         turn.put(&RESERVATIONS, &reservation.id, &reservation);
     }
     let held = reservation.clone();
+    if terms.guests_pay_incidentals {
+        super::company::route_rest_to_guests(&mut reservation);
+    }
     if agreed_price.is_some() && reservation.terms.agreed_prices.is_empty() {
         agreed_price::sign(turn, &mut reservation, list_total, total, 0);
     }

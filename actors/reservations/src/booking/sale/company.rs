@@ -1,8 +1,8 @@
 //! Links a new booking to its company.
 
 use contracts::reservations::{
-    Company, CompanyRefusal, DeskPayment, DeskTerms, Folio, InvalidField, Payer, PaymentSchedule, Quote,
-    Refusal, Reservation, Routing,
+    Company, CompanyPays, CompanyRefusal, DeskPayment, DeskTerms, Folio, InvalidField, PaidBy, Payer,
+    PaymentSchedule, Quote, Refusal, Reservation, Routing,
 };
 use domain::{CompanyId, Percent};
 
@@ -81,6 +81,14 @@ pub(super) fn choose(
         }
     }
     Ok(())
+}
+
+/// See [`DeskTerms::guests_pay_incidentals`].
+pub(super) fn route_rest_to_guests(hold: &mut Reservation) {
+    let is_for_others = hold.stays.len() > 1 || hold.stays[0].guest_name.is_some();
+    if is_for_others && hold.folio.routing.company_pays() == CompanyPays::Room {
+        hold.folio.routing.others = PaidBy::Guests;
+    }
 }
 
 /// Bills the day-use charge that was just posted to the company that pays for the room. As an incidental, it

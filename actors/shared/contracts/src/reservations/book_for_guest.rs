@@ -75,6 +75,9 @@ pub struct DeskTerms {
     pub replaces: Option<domain::ReservationId>,
     /// The enquiry that this booking answers, usually as an option. It is deleted.
     pub enquiry: Option<domain::EnquiryId>,
+    /// If a company pays only the rooms, the guest of each room pays the rest instead of the booker, who may never come. A single room
+    /// without a guest's name is the booker's own.
+    pub guests_pay_incidentals: bool,
 }
 
 /// How a booking made by staff is paid. The cancellation policy's fees apply in every case. Stored: variants

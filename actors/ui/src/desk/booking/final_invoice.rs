@@ -76,15 +76,18 @@ pub(in crate::desk) async fn issue(opened: &Opened, done: &str) -> Result<Respon
     issue_to(opened, &payers, &done, Some(failure), false).await
 }
 
-/// The action of the task for a missing invoice. With `anyway`, staff has chosen to do without the address of one payer.
+/// The action of the task for a missing invoice, or of the button on the tab of one payer who has left. With `anyway`, staff has chosen
+/// to do without that payer's address.
 #[handler]
 pub(super) async fn issue_missing(opened: Opened) -> Result<Response, PageError> {
-    // Not keyed: the payers may differ in a later post, and one would then get the reply of another.
     opened.context.check_form(&opened.fields)?;
-    if opened.fields.has("anyway") {
+    let waives_address = opened.fields.has("anyway");
+    if waives_address || opened.context.query().has("payer") {
         let payer = opened.tab()?.payer;
-        return issue_to(&opened, &[payer], &opened.tab_href(payer), None, true).await;
+        let done = opened.tab_href(payer);
+        return issue_to(&opened.keyed(), &[payer], &done, None, waives_address).await;
     }
+    // Not keyed: the payers may differ in a later post, and one would then get the reply of another.
     let missing = opened.reservation.missing_invoices().into_iter();
     let payers: Vec<_> = missing.filter(|one| one.date < opened.desk.today).map(|one| one.payer).collect();
     let Some(&first) = payers.first() else { return Ok(opened.redirect(&opened.href())) };

@@ -53,6 +53,8 @@ struct InvoiceToCancel {
 pub(super) struct Invoices {
     issued: Vec<invoices::InvoiceRow>,
     can_issue: bool,
+    /// Whether the payer is a guest who has left, and can be handed an invoice without a form.
+    is_due: bool,
     is_outdated: bool,
     /// Whether a new invoice replaces a simplified one.
     replaces: bool,
@@ -106,6 +108,7 @@ pub(super) fn list(bill: &Bill<'_>, issued: &[InvoiceStatus]) -> Invoices {
     Invoices {
         issued: own.map(|status| invoices::row(&bill.context, &bill.desk, status)).collect(),
         can_issue: has_charges && !is_disabled && !bill.is_erased(),
+        is_due: payer.stay().is_some() && final_invoice::payers(bill, &[]).contains_key(&payer),
         is_outdated: reservation
             .outdated_invoices()
             .into_iter()

@@ -94,7 +94,9 @@ impl Actions<'_> {
             let kind = if button.kind.is_empty() { "second" } else { button.kind };
             Button { kind, who: self.name(number), ..button }
         };
-        undo.into_iter().chain(next).map(in_row).collect()
+        let mut buttons = undo.into_iter().chain(next).collect();
+        self.offer_invoice(&mut buttons);
+        buttons.into_iter().map(in_row).collect()
     }
 
     /// One button for all rooms that are due. Of several rooms, it says which or how many.

@@ -56,9 +56,7 @@ impl<'a> FromRequest<'a> for Posted {
         let context = PageContext::from_request(request, body).await?;
         let fields = Fields::from_request(request, body).await?;
         context.check_form(&fields)?;
-        let mut opened = Opened::read(context, fields).await?;
-        opened.desk.call = opened.context.keyed(&opened.desk.call, &opened.fields);
-        Ok(Self(opened))
+        Ok(Self(Opened::read(context, fields).await?.keyed()))
     }
 }
 
@@ -71,6 +69,11 @@ impl Opened {
         context.currency = reservation.currency;
         let is_of_hotel = reservation.hotel == desk.hotel.id;
         is_of_hotel.then_some(Self { context, fields, desk, reservation }).ok_or(PageError::NotFound)
+    }
+
+    pub(super) fn keyed(mut self) -> Self {
+        self.desk.call = self.context.keyed(&self.desk.call, &self.fields);
+        self
     }
 
     pub fn locale(&self) -> Locale {
