@@ -238,6 +238,7 @@ desk-refund-at-desk = An der Rezeption erstatten
 desk-refund-everything = Alles erstatten
 desk-refund-failed-at-bank = Erstattung bei der Bank fehlgeschlagen
 desk-refund-method = Art der Erstattung
+desk-choose-refund-method = Bitte wählen Sie, wie das Geld erstattet wird.
 desk-payout-recorded = Die Erstattung ist als ausgezahlt erfasst.
 desk-refund-preview = { $refund } werden erstattet
 desk-refund-preview-with-deferred = Beim Speichern werden { $refund } erstattet, darin { $deferred }, die sonst erst am Tagesende erstattet werden

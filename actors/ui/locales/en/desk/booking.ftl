@@ -234,6 +234,7 @@ desk-refund-at-desk = Refund at the desk
 desk-refund-everything = Refund everything
 desk-refund-failed-at-bank = Refund failed at the bank
 desk-refund-method = Refund method
+desk-choose-refund-method = Please choose how the money goes back.
 desk-payout-recorded = The refund is recorded as paid out.
 desk-refund-preview = { $refund } is refunded
 desk-refund-preview-with-deferred = Saving refunds { $refund }, including { $deferred } that otherwise waits until the day ends

@@ -232,6 +232,7 @@ desk-refund-at-desk = Reembolsar en recepción
 desk-refund-everything = Reembolsar todo
 desk-refund-failed-at-bank = Reembolso fallido en el banco
 desk-refund-method = Medio de reembolso
+desk-choose-refund-method = Elija cómo se devuelve el dinero.
 desk-payout-recorded = El reembolso consta como abonado.
 desk-refund-preview = Se reembolsan { $refund }
 desk-refund-preview-with-deferred = Al guardar se reembolsan { $refund }, incluidos { $deferred } que, si no, esperarían al final del día

@@ -232,6 +232,7 @@ desk-refund-at-desk = Rembourser à la réception
 desk-refund-everything = Tout rembourser
 desk-refund-failed-at-bank = Remboursement rejeté par la banque
 desk-refund-method = Moyen de remboursement
+desk-choose-refund-method = Veuillez choisir le mode de remboursement.
 desk-payout-recorded = Le remboursement est enregistré comme versé.
 desk-refund-preview = Remboursement de { $refund }
 desk-refund-preview-with-deferred = Enregistrer rembourse { $refund }, dont { $deferred } qui attendraient sinon la fin de la journée

@@ -232,6 +232,7 @@ desk-refund-at-desk = Rimborsa in reception
 desk-refund-everything = Rimborsa tutto
 desk-refund-failed-at-bank = Rimborso non riuscito in banca
 desk-refund-method = Metodo di rimborso
+desk-choose-refund-method = Scelga come restituire il denaro.
 desk-payout-recorded = Il rimborso è registrato come versato.
 desk-refund-preview = Rimborso di { $refund }
 desk-refund-preview-with-deferred = Salvando si rimborsano { $refund }, compresi { $deferred } altrimenti in attesa fino a fine giornata

@@ -232,6 +232,7 @@ desk-refund-at-desk = Reembolsar na receção
 desk-refund-everything = Reembolsar tudo
 desk-refund-failed-at-bank = O reembolso falhou no banco
 desk-refund-method = Meio de reembolso
+desk-choose-refund-method = Escolha como é devolvido o dinheiro.
 desk-payout-recorded = O reembolso foi registado como pago.
 desk-refund-preview = Reembolso de { $refund }
 desk-refund-preview-with-deferred = Ao guardar, reembolsa { $refund }, incluindo { $deferred } que de outro modo aguardariam o fecho do dia

@@ -22,9 +22,9 @@ pub(super) fn add_to(routes: Route) -> Route {
     routes
         .at("/desk/:hotel/bookings/:reservation/card", get_and_post(super::card::show))
         .at("/desk/:hotel/bookings/:reservation/payments", post(take_payment))
-        .at("/desk/:hotel/bookings/:reservation/payments/method", post(void::send))
+        .at("/desk/:hotel/bookings/:reservation/payments/method", post(void::change_method))
         .at("/desk/:hotel/bookings/:reservation/payments/move", post(credit::send))
-        .at("/desk/:hotel/bookings/:reservation/payments/void", post(void::send))
+        .at("/desk/:hotel/bookings/:reservation/payments/void", post(void::void_payment))
 }
 
 #[derive(Clone, Input)]

@@ -124,7 +124,11 @@ async fn give_refund(opened: Opened) -> Result<Response, PageError> {
     let tab = opened.tab()?;
     let mut form = Form::<NewRefund>::new(context);
     let mut done = None;
-    if let Some(NewRefund { payment, amount, terms, lines }) = opened.submitted(&mut form)? {
+    let submitted = opened.submitted(&mut form)?;
+    // Only the form of a card's refund has no method to choose.
+    if opened.fields.has("payment_method") && form.typed("/payment_method").is_empty() {
+        form.reject("/payment_method", text!(context.locale, "desk-choose-refund-method"));
+    } else if let Some(NewRefund { payment, amount, terms, lines }) = submitted {
         let RefundTerms { reason, beyond_credit, payment_method, allow_overdraft } = terms;
         let (method, amount) = payout_of(&opened, payment, payment_method.as_deref(), amount)?;
         let request = RequestRefund { payment, amount: Some(amount), reason, method, expect: None };

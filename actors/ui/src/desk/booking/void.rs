@@ -1,8 +1,8 @@
 //! A payment that staff has entered by mistake is voided, or replaced by one with the right method.
 
-use contracts::payment_input::PaymentVoid;
 use contracts::payments::{HotelMethod, Payment, PaymentStatus, VoidPayment};
-use contracts::reservations::{CASH_PAGE_MAX, CashEntry, CashKind, FolioItem, GetCashDay};
+use contracts::reservations::{CASH_PAGE_MAX, CashEntry, CashKind, FolioItem, GetCashDay, Reason};
+use domain::input::MethodCode;
 use domain::{Date, Money, PaymentId};
 use input::Input;
 use poem::{Response, handler};
@@ -12,6 +12,7 @@ use super::Opened;
 use super::bill::Bill;
 use super::refunds;
 use crate::desk::methods;
+use crate::kit::form::FormState;
 use crate::kit::{Form, FormView, PageError, format, text};
 
 /// The number of business days, from that of a payment on, in which the next cash count is looked for.
@@ -20,8 +21,17 @@ const COUNT_DAYS_MAX: i32 = 7;
 #[derive(Clone, Input)]
 struct Void {
     payment: PaymentId,
-    #[input(flatten)]
-    why: PaymentVoid,
+    #[input(Reason)]
+    reason: String,
+}
+
+#[derive(Clone, Input)]
+struct NewMethod {
+    payment: PaymentId,
+    #[input(Reason)]
+    reason: String,
+    #[input(MethodCode)]
+    payment_method: String,
 }
 
 #[derive(Serialize)]
@@ -43,7 +53,7 @@ pub(super) struct Count {
 pub(super) fn forms(bill: &Bill<'_>, payment: &Payment) -> Option<VoidForms> {
     let entered = payment.hotel_method.filter(|_| payment.status == PaymentStatus::Succeeded)?;
     let context = &bill.context;
-    let mut method = Form::<Void>::new(context);
+    let mut method = Form::<NewMethod>::new(context);
     let mut void = Form::<Void>::new(context);
     method.fill("/payment", payment.id.to_string());
     void.fill("/payment", payment.id.to_string());
@@ -54,8 +64,8 @@ pub(super) fn forms(bill: &Bill<'_>, payment: &Payment) -> Option<VoidForms> {
     method.fill("/payment_method", others.first()?.value.clone());
     method.offer("/payment_method", others);
     method.fill("/reason", text!(context.locale, "desk-wrong-method"));
-    let method =
-        (entered != HotelMethod::MovedCredit).then(|| method.view_for(format!("method-{}", payment.id)));
+    let method = (entered != HotelMethod::MovedCredit)
+        .then(|| bill.restored(&format!("method-{}", payment.id), &mut method));
     Some(VoidForms { method, void: bill.restored(&format!("void-{}", payment.id), &mut void) })
 }
 
@@ -115,17 +125,33 @@ async fn next_count(bill: &Bill<'_>, voided: &Payment) -> Option<CashEntry> {
 }
 
 #[handler]
-pub(super) async fn send(opened: Opened) -> Result<Response, PageError> {
-    let context = &opened.context;
-    let tab = opened.tab()?;
-    let mut form = Form::<Void>::new(context);
-    let Some(Void { payment, why }) = opened.submitted(&mut form)? else {
-        return Ok(opened.back_to_tab(&tab, None, &format!("void-{}", form.value.payment), &form));
+pub(super) async fn void_payment(opened: Opened) -> Result<Response, PageError> {
+    let mut form = Form::<Void>::new(&opened.context);
+    let Some(Void { payment, reason }) = opened.submitted(&mut form)? else {
+        return Ok(opened.back_to_tab(&opened.tab()?, None, &format!("void-{}", form.value.payment), &form));
     };
-    let replace_with = methods::chosen(&opened.desk.hotel, why.payment_method.as_deref())?;
-    let request = VoidPayment { payment, reason: why.reason, replace_with, expect: None };
+    send(&opened, &form, VoidPayment { payment, reason, replace_with: None, expect: None }).await
+}
+
+#[handler]
+pub(super) async fn change_method(opened: Opened) -> Result<Response, PageError> {
+    let mut form = Form::<NewMethod>::new(&opened.context);
+    let Some(NewMethod { payment, reason, payment_method }) = opened.submitted(&mut form)? else {
+        return Ok(opened.back_to_tab(
+            &opened.tab()?,
+            None,
+            &format!("method-{}", form.value.payment),
+            &form,
+        ));
+    };
+    let replace_with = methods::chosen(&opened.desk.hotel, Some(&payment_method))?;
+    send(&opened, &form, VoidPayment { payment, reason, replace_with, expect: None }).await
+}
+
+async fn send(opened: &Opened, form: &FormState, request: VoidPayment) -> Result<Response, PageError> {
+    let tab = opened.tab()?;
     let done = if request.replace_with.is_some() { "desk-payment-replaced" } else { "desk-payment-voided" };
-    let call = form.keyed(context, &opened.desk.call);
-    let voided = use_cases::payments::void(context.client(), &call, request).await;
-    refunds::report(&opened, &tab, voided, done)
+    let call = form.keyed(&opened.context, &opened.desk.call);
+    let voided = use_cases::payments::void(opened.context.client(), &call, request).await;
+    refunds::report(opened, &tab, voided, done)
 }
