@@ -162,7 +162,11 @@ fn row(locale: Locale, desk: &Desk, by: String, entry: CashEntry) -> EntryRow {
     let (hour, minute) = format::local_time(entry.at, &desk.hotel.time_zone);
     EntryRow {
         time: format!("{hour:02}:{minute:02}"),
-        kind: kind_name(locale, entry.kind),
+        kind: match (entry.kind, entry.amount) {
+            (CashKind::Payment, ..0) => text!(locale, "desk-cash-payment-voided"),
+            (CashKind::Refund, 1..) => kind_name(locale, CashKind::Reversal),
+            (kind, _) => kind_name(locale, kind),
+        },
         link: entry.origin.and_then(|origin| Link::to_origin(locale, desk, origin)),
         notes: notes.into_iter().flatten().collect(),
         by,

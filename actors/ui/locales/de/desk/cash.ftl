@@ -27,6 +27,7 @@ desk-cash-online = Karte, online
 desk-cash-opening = Anfangsbestand
 desk-cash-out = Entnahme für Tresor oder Bank
 desk-cash-payment = Zahlung
+desk-cash-payment-voided = Zahlung storniert
 desk-cash-payout = Ausgabe
 desk-cash-payouts = Ausgaben
 desk-cash-person = Person

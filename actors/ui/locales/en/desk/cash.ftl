@@ -27,6 +27,7 @@ desk-cash-online = Card, online
 desk-cash-opening = Opening balance
 desk-cash-out = Cash to the safe or bank
 desk-cash-payment = Payment
+desk-cash-payment-voided = Payment voided
 desk-cash-payout = Payout
 desk-cash-payouts = Payouts
 desk-cash-person = Person

@@ -27,6 +27,7 @@ desk-cash-online = Tarjeta, en línea
 desk-cash-opening = Saldo inicial
 desk-cash-out = Retirada a caja fuerte o banco
 desk-cash-payment = Cobro
+desk-cash-payment-voided = Cobro anulado
 desk-cash-payout = Gasto
 desk-cash-payouts = Gastos
 desk-cash-person = Persona

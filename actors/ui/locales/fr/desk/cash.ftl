@@ -27,6 +27,7 @@ desk-cash-online = Carte, en ligne
 desk-cash-opening = Solde initial
 desk-cash-out = Dépôt au coffre ou en banque
 desk-cash-payment = Paiement
+desk-cash-payment-voided = Paiement annulé
 desk-cash-payout = Dépense
 desk-cash-payouts = Dépenses
 desk-cash-person = Personne

@@ -27,6 +27,7 @@ desk-cash-online = Carta, online
 desk-cash-opening = Saldo iniziale
 desk-cash-out = Prelievo per cassaforte o banca
 desk-cash-payment = Pagamento
+desk-cash-payment-voided = Pagamento annullato
 desk-cash-payout = Spesa
 desk-cash-payouts = Spese
 desk-cash-person = Operatore

@@ -27,6 +27,7 @@ desk-cash-online = Cartão, online
 desk-cash-opening = Saldo inicial
 desk-cash-out = Saída para cofre ou banco
 desk-cash-payment = Pagamento
+desk-cash-payment-voided = Pagamento anulado
 desk-cash-payout = Despesa
 desk-cash-payouts = Despesas
 desk-cash-person = Pessoa
