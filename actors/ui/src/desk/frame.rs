@@ -160,6 +160,12 @@ impl Desk {
         self.hotel.room_types.iter().find(|one| one.id == id).map_or("", |one| &one.name)
     }
 
+    /// The guests that an empty form proposes for a room of one of these types: two, unless all are singles.
+    pub fn usual_guests(&self, is_wanted: impl Fn(RoomTypeId) -> bool) -> u32 {
+        let wanted = self.hotel.room_types.iter().filter(|one| one.active && is_wanted(one.id));
+        wanted.map(domain::RoomType::usual_persons).max().unwrap_or(2)
+    }
+
     /// Answers a button: sends its command, and redirects to `back`, which shows the message `done` or the refusal.
     pub async fn act<M>(
         &self,

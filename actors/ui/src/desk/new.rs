@@ -148,7 +148,8 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
             }
             lost.add_stay(&mut fields, &desk);
         }
-        add_defaults(&mut fields, &desk, room.map(|room| room.room_type));
+        let guests = desk.usual_guests(|room_type| room.is_none_or(|room| room.room_type == room_type));
+        stay::add_defaults(&mut fields, desk.today, guests);
         let of_hotel = desk.hotel.language.as_deref().and_then(Language::of_tag);
         form.fill("/language", of_hotel.unwrap_or(locale.language).code());
         form.fill("/room", fields.one::<RoomId, _>("room").map(|id| id.to_string()).unwrap_or_default());
@@ -254,12 +255,6 @@ pub(super) async fn show(mut context: PageContext, mut fields: Fields) -> Result
         total: sold.map(|quote| Total::new(locale, &quote, agreed, is_day_use)),
     };
     desk.show(&mut context, Section::New, &text!(locale, "desk-new-booking"), &page)
-}
-
-/// The stay of an empty form, for a room of this type.
-fn add_defaults(fields: &mut Fields, desk: &Desk, room_type: Option<RoomTypeId>) {
-    let is_single = desk.hotel.room_types.iter().any(|one| room_type == Some(one.id) && one.sleeps == 1);
-    stay::add_defaults(fields, desk.today, if is_single { 1 } else { 2 });
 }
 
 /// The hotel's named terms, after those of the rate plan.

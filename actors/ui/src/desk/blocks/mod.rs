@@ -173,6 +173,10 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     });
     let from = stay.check_in().max(desk.today);
     let until = stay.check_out();
+    let remaining = block.remaining();
+    let on_offer = if remaining.is_empty() { &rooms } else { &remaining };
+    let guests = desk.usual_guests(|room_type| on_offer.keys().any(|(own, _)| *own == room_type));
+    let query = format!("promo_code={}&check_in={from}&check_out={until}&guests={guests}", block.code);
     let page = BlockPage {
         head: row(locale, &desk, &block),
         is_open: block.is_open(),
@@ -184,7 +188,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         link: format!("{}{}", context.site.dependencies.public_url, block.booking_path()),
         code: &block.code,
         new_booking: (block.details.status != BlockStatus::Cancelled && from < until)
-            .then(|| desk.href(&format!("/new?promo_code={}&check_in={from}&check_out={until}", block.code))),
+            .then(|| desk.href(&format!("/new?{query}"))),
         bookings,
         next: pick_ups.scanned_to.map(|last| last.reservation.to_string()),
     };

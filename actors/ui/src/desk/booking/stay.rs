@@ -215,11 +215,13 @@ async fn page(opened: &Opened, adds: bool) -> Result<Response, PageError> {
     opened.show(&title, &page)
 }
 
-/// One room for two, on the nights of the booking that are not over, also at the rates of its company.
+/// One room for as many guests as the booked ones usually have, on the nights of the booking that are not over, also at the rates of its company.
 fn new_room(Opened { desk, reservation, .. }: &Opened) -> Result<GetOffers, PageError> {
     let first = reservation.dates().check_in().max(desk.today);
     let dates = StayDates::new(first, reservation.departure().max(first.plus_days(1)));
-    let request = GetOffers::new(desk.hotel.id, dates.map_err(|_| PageError::BadRequest)?, 2, 1);
+    let guests =
+        desk.usual_guests(|room_type| reservation.nights().any(|night| night.room_type == room_type));
+    let request = GetOffers::new(desk.hotel.id, dates.map_err(|_| PageError::BadRequest)?, guests, 1);
     Ok(GetOffers { company: reservation.billing.company, ..request })
 }
 
