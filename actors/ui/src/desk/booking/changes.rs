@@ -61,7 +61,7 @@ async fn change_guest(opened: Opened) -> Result<Response, PageError> {
             details: DetailsChange { country: Some(country), ..DetailsChange::default() },
             ..UpdateReservation::new(reservation.id)
         };
-        if opened.outcome(&mut form, opened.call(command).await)?.is_some() {
+        if opened.send(&mut form, command).await?.is_some() {
             return Ok(opened.back("", text!(context.locale, "desk-guest-details-saved")));
         }
     }

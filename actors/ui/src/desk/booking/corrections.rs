@@ -13,7 +13,7 @@ use serde::Serialize;
 
 use super::bill::Bill;
 use super::postings::with_credit;
-use super::{Opened, StayNumber};
+use super::{Opened, Posted, StayNumber};
 use crate::kit::form::Choice;
 use crate::kit::{Form, FormView, PageContext, PageError, text};
 
@@ -160,7 +160,7 @@ async fn split(opened: Opened) -> Result<Response, PageError> {
 }
 
 #[handler]
-async fn reverse(opened: Opened) -> Result<Response, PageError> {
+async fn reverse(Posted(opened): Posted) -> Result<Response, PageError> {
     let Reversal { line, why: ReasonInput { reason } } = opened.button()?;
     let back = opened.tab_href(opened.tab()?.payer);
     let request = ReverseLine { reservation: opened.reservation.id, line, reason, expect: None };
@@ -168,10 +168,9 @@ async fn reverse(opened: Opened) -> Result<Response, PageError> {
 }
 
 #[handler]
-async fn reinstate(opened: Opened) -> Result<Response, PageError> {
+async fn reinstate(Posted(opened): Posted) -> Result<Response, PageError> {
     let reservation = opened.reservation.id;
     let reinstated = if let Some(stay) = opened.fields.one::<StayNumber, u16>("room") {
-        opened.context.check_form(&opened.fields)?;
         opened.call(ReinstateRoom { reservation, stay, expect: None }).await
     } else {
         let ReasonInput { reason } = opened.button()?;

@@ -263,7 +263,7 @@ async fn issue(
 }
 
 #[handler]
-async fn cancel(opened: Opened) -> Result<Response, PageError> {
+async fn cancel(Posted(opened): Posted) -> Result<Response, PageError> {
     let InvoiceToCancel { action: invoice } = opened.button()?;
     let back = opened.tab_href(opened.tab()?.payer);
     let note = opened.call(IssueCreditNote { invoice, expect: None }).await;

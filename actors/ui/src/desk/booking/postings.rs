@@ -13,7 +13,7 @@ use poem::{Response, Route, handler};
 use serde::Serialize;
 
 use super::bill::{self, Bill, MayBeTicked, Ticked};
-use super::{Opened, StayNumber, corrections};
+use super::{Opened, Posted, StayNumber, corrections};
 use crate::kit::form::{Choice, FormState};
 use crate::kit::{Form, FormView, PageContext, PageError, format, text};
 
@@ -279,7 +279,7 @@ async fn post_line(opened: Opened) -> Result<Response, PageError> {
 }
 
 #[handler]
-async fn move_lines(opened: Opened) -> Result<Response, PageError> {
+async fn move_lines(Posted(opened): Posted) -> Result<Response, PageError> {
     let back = opened.tab_href(opened.tab()?.payer);
     let Some(LinesToMove { lines, to }) = opened.submitted(&mut Form::new(&opened.context))? else {
         return Ok(opened.redirect_with(&back, "failed", text!(opened.locale(), "desk-bill-tick-lines")));
@@ -291,7 +291,7 @@ async fn move_lines(opened: Opened) -> Result<Response, PageError> {
 }
 
 #[handler]
-async fn set_routing(opened: Opened) -> Result<Response, PageError> {
+async fn set_routing(Posted(opened): Posted) -> Result<Response, PageError> {
     let NewRouting { rooms, others, moves_lines } = opened.button()?;
     let routing = Routing { rooms, others };
     let request = SetRouting { reservation: opened.reservation.id, routing, moves_lines, expect: None };
@@ -301,10 +301,11 @@ async fn set_routing(opened: Opened) -> Result<Response, PageError> {
 }
 
 /// The message `done`, and the amount that was paid for lines that have moved.
-pub(super) fn with_credit(before: &Opened, after: &Reservation, done: &str) -> String {
-    let locale = before.locale();
-    let credit = after.owed_to_guest() - before.reservation.owed_to_guest();
-    let amount = before.price(credit);
+pub(super) fn with_credit(opened: &Opened, after: &Reservation, done: &str) -> String {
+    let locale = opened.locale();
+    let totals = after.totals();
+    let credit = (totals.overpaid - totals.refundable).min(totals.credit);
+    let amount = opened.price(credit);
     let hint = (credit > 0).then(|| format!(" {}", text!(locale, "desk-bill-credit", amount = amount)));
     text!(locale, done) + &hint.unwrap_or_default()
 }

@@ -11,8 +11,8 @@ use poem::{Response, Route, handler};
 use serde::Serialize;
 use use_cases::payments::{PaymentError, RefundChoice};
 
-use super::Opened;
 use super::bill::{Bill, MayBeTicked, Tab, numbers};
+use super::{Opened, Posted};
 use crate::desk::methods::{self, method_name};
 use crate::kit::{Form, FormView, PageError, text};
 
@@ -167,7 +167,7 @@ fn payout_of(
 }
 
 #[handler]
-async fn explain(opened: Opened) -> Result<Response, PageError> {
+async fn explain(Posted(opened): Posted) -> Result<Response, PageError> {
     let tab = opened.tab()?;
     let mut form = Form::<RefundExplain>::new(&opened.context);
     let Some(RefundExplain { payment_id: payment, beyond_credit, why }) = opened.submitted(&mut form)? else {
@@ -181,7 +181,7 @@ async fn explain(opened: Opened) -> Result<Response, PageError> {
 
 /// Staff has paid out a refund that the bank could not make.
 #[handler]
-async fn settle(opened: Opened) -> Result<Response, PageError> {
+async fn settle(Posted(opened): Posted) -> Result<Response, PageError> {
     let Settlement { payment, refund, payment_method, mut note } = opened.button()?;
     let context = &opened.context;
     let tab = opened.tab()?;

@@ -132,7 +132,7 @@ pub(super) async fn name_guest(opened: Opened) -> Result<Response, PageError> {
             guest_names: vec![(stay.number, guest_name)],
             ..UpdateReservation::new(reservation.id)
         };
-        if opened.outcome(&mut form, opened.call(command).await)?.is_some() {
+        if opened.send(&mut form, command).await?.is_some() {
             return Ok(opened.back("", text!(context.locale, "desk-guest-name-saved")));
         }
     }
