@@ -184,7 +184,7 @@ export async function day() {
   await check(rico.page, "today");
   await rico.page.goto(walkIn);
   await rico.page.getByRole("link", { name: "Early departure" }).click();
-  await rico.page.getByLabel(/No fee: .* is refunded when the day ends/).check();
+  await rico.page.getByLabel(/No fee: .* to pay out at the desk/).check();
   await check(rico.page, "departure");
   await rico.page.getByRole("button", { name: "Check out early" }).click();
   await rico.notice("Walter Walk-in is checked out early. The remaining nights are on sale again.");

@@ -91,7 +91,8 @@ fn reinstate_room(turn: &mut Turn<'_>, request: &ReinstateRoom) -> Result<Reserv
     };
     let room = room.filter(|_| !reservation.origin.portal.as_deref().is_some_and(is_gone));
     let mut room = room.ok_or(Refusal::NotReinstatable(NotReinstatable::CancelledElsewhere))?;
-    if stay.check_out() <= posting.today {
+    let time_zone = zone::in_turn(turn, &reservation.time_zone);
+    if now > arrival::times(turn, &reservation).check_out.on(stay.check_out(), &time_zone) {
         return Err(Refusal::NotReinstatable(NotReinstatable::StayOver));
     }
     if reservation.reinstatements() >= REINSTATEMENTS_MAX {

@@ -6,7 +6,7 @@ use contracts::reservations::{
     StayState, TimelineEvent, Undo,
 };
 use domain::{Date, Money};
-use input::{Input, Text};
+use input::{Input, Int, Text};
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -78,6 +78,9 @@ struct Pressed {
     /// The fee of an early departure, as its page has shown it.
     #[input(Option<MinorUnits>)]
     fee: Option<i64>,
+    /// That of the booking on that page.
+    #[input(Option<Int<1, { u32::MAX as i64 }>>)]
+    version: Option<u32>,
 }
 
 #[handler]
@@ -102,7 +105,7 @@ pub(super) async fn undo(Posted(opened): Posted) -> Result<Response, PageError> 
 
 /// Without a `wanted` action, it undoes the one that the form names.
 async fn act(opened: Opened, wanted: Option<DeskAction>) -> Result<Response, PageError> {
-    let Pressed { stay, back, action, fee } = opened.button()?;
+    let Pressed { stay, back, action, fee, version: expect } = opened.button()?;
     let Opened { context, desk, reservation: before, .. } = &opened;
     let booking = opened.href();
     let own = stay.map(|stay| format!("stay={stay}")).unwrap_or_default();
@@ -127,7 +130,6 @@ async fn act(opened: Opened, wanted: Option<DeskAction>) -> Result<Response, Pag
     }
     let call = &desk.call;
     let reservation = before.id;
-    let expect = None;
     let result = match wanted {
         Some(DeskAction::CheckIn) => context.attempt(call, CheckIn { reservation, stay, expect }).await?,
         Some(DeskAction::NoShow) => context.attempt(call, NoShow { reservation, stay, expect }).await?,

@@ -7,6 +7,7 @@ mod changes;
 mod collection;
 mod company;
 mod corrections;
+mod cost;
 mod credit;
 pub(super) mod departure;
 pub(super) mod final_invoice;
@@ -26,13 +27,16 @@ mod refunds;
 mod registration;
 mod rooms;
 mod stay;
+mod summary;
 mod void;
 
 pub(super) use opened::{Opened, Posted};
 
 use contracts::channels::{ChannelPayment, ChannelTouristTax};
 use contracts::payments::ListReservationPayments;
-use contracts::reservations::{BookingNumber, Payer, Reservation, Source, Status, Stay, booking_path};
+use contracts::reservations::{
+    BookingNumber, DeskAction, NoShow, Payer, Reservation, Source, Status, Stay, booking_path,
+};
 use domain::{Currency, Date};
 use edge::{get, get_and_post};
 use input::Int;
@@ -41,7 +45,7 @@ use serde::Serialize;
 
 use self::bill::Bill;
 use self::opened::Link;
-use super::words;
+use super::{actions, words};
 use crate::kit::{Locale, PageError, format, template, text};
 use crate::parts::prose::invoice_text;
 use crate::parts::view::{HotelView, StaySummary};
@@ -86,6 +90,8 @@ struct BookingPage<'a> {
     of_block: Option<(String, String)>,
     next: next::NextActions,
     reinstate: corrections::Reinstatement,
+    /// The result of a no-show of the rooms that are due.
+    no_show: Option<String>,
     invoice_notes: final_invoice::InvoiceNotes,
     rooms: Vec<rooms::RoomRow<'a>>,
     requests: Option<&'a str>,
@@ -166,7 +172,8 @@ async fn show(opened: Opened) -> Result<Response, PageError> {
         head: head(&opened),
         of_block: super::blocks::link(context, desk, reservation).await?,
         next: actions.of_booking(fields.has("done").then_some(opened.link()?.stay)),
-        reinstate: corrections::reinstatement(&opened),
+        reinstate: corrections::reinstatement(&opened).await,
+        no_show: no_show(&opened).await,
         invoice_notes: final_invoice::notes(&opened).await?,
         rooms: rooms::rows(&actions),
         requests: reservation.booker.requests.as_deref(),
@@ -182,6 +189,12 @@ async fn show(opened: Opened) -> Result<Response, PageError> {
     };
     let title = guest_texts::guest_name(context.locale, &reservation.booker.guest.name);
     opened.show(&title, &page)
+}
+
+async fn no_show(opened: &Opened) -> Option<String> {
+    actions::due(opened, DeskAction::NoShow, None).first()?;
+    let after = opened.preview(NoShow::all(opened.reservation.id)).await.ok()?;
+    Some(opened.summary(&after, 0))
 }
 
 fn head(opened: &Opened) -> Head {

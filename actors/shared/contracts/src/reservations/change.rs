@@ -54,7 +54,7 @@ pub const CHANGE_OFFER_CHARS_MAX: usize = 400_000;
 /// Adds rooms to a confirmed or checked-in reservation, for staff. The new rooms have their offer's prices
 /// and terms, and the existing ones are unchanged. It takes effect without waiting for a payment.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal, derive_more::Debug)]
-#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(DESK_WRITE))]
+#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(DESK_WRITE), preview)]
 // Personal data is never logged.
 #[debug("AddStays({reservation:?})")]
 pub struct AddStays {

@@ -38,7 +38,7 @@ pub struct CheckOut {
 
 /// Front desk: the guest did not arrive.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(DESK_WRITE))]
+#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(DESK_WRITE), preview)]
 pub struct NoShow {
     pub reservation: ReservationId,
     /// The number of the stay. `None`: all stays for which it is possible now.

@@ -98,7 +98,7 @@ impl UpdateReservation {
 /// Cancels a reservation. A guest or partner pays the fee that the cancellation policy sets; when the hotel cancels, everything
 /// is refunded unless it sets a fee.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, on = self.reservation, access = OWNER_OR_STAFF)]
+#[request(reply = Reservation, on = self.reservation, access = OWNER_OR_STAFF, preview)]
 pub struct Cancel {
     pub reservation: ReservationId,
     /// The version that the reservation must have.

@@ -17,7 +17,7 @@ pub const REINSTATEMENTS_MAX: u32 = 10;
 /// back is due again, and is never collected automatically. A guest or partner who has cancelled has withdrawn the
 /// [mandate](super::Mandate) of the saved card, so the rest is then requested by a payment link.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
-#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(DESK_WRITE))]
+#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(DESK_WRITE), preview)]
 pub struct Reinstate {
     pub reservation: ReservationId,
     /// At most [`REASON_CHARS_MAX`](super::REASON_CHARS_MAX) characters. It is kept as a note.
@@ -28,7 +28,7 @@ pub struct Reinstate {
 
 /// [`Reinstate`] for one room that was cancelled alone, while the others are confirmed or in house. Repeating it changes nothing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(DESK_WRITE))]
+#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(DESK_WRITE), preview)]
 pub struct ReinstateRoom {
     pub reservation: ReservationId,
     /// The number of the stay.

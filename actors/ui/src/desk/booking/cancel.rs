@@ -1,15 +1,16 @@
 //! Staff cancels a booking or one of its rooms, and chooses the fee.
 
-use contracts::reservations::{Cancel, CancelRoom, Status};
+use contracts::reservations::{Cancel, CancelRoom, Refusal, Reservation, Status};
 use domain::input::Amount;
 use domain::{Currency, Money};
+use group::Failure;
 use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::{Link, MinorUnits, Opened};
+use super::{Link, MinorUnits, Opened, summary};
 use crate::desk::words;
-use crate::kit::{Form, FormView, PageError, format, template, text};
+use crate::kit::{Form, FormView, PageError, or_refusal, template, text};
 
 #[derive(Clone, Input)]
 struct Cancellation {
@@ -35,8 +36,8 @@ enum Keep {
 struct CancelPage {
     link: Link,
     form: FormView,
-    /// The total without the room, if only one is cancelled.
-    total: Option<i64>,
+    /// The results without a fee and with that of the policy.
+    results: [String; 2],
     /// The refund without a fee.
     refund: i64,
     fee: i64,
@@ -53,7 +54,7 @@ template!(CancelPage, "desk/booking/cancel.html");
 
 #[handler]
 pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
-    let Opened { context, desk, reservation, .. } = &opened;
+    let Opened { context, reservation, .. } = &opened;
     let link = opened.link()?;
     let now = context.hotel_now;
     let mut form = Form::<Cancellation>::new(context);
@@ -63,25 +64,23 @@ pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
     {
         return Ok(opened.back("", done));
     }
-    let (total, refund, fee) = if let Some(stay) = link.stay {
-        let cancel = CancelRoom {
-            reservation: reservation.id,
-            expect: None,
-            stay,
-            penalty: None,
-            refunds_at_day_end: false,
-        };
-        let change = match context.preview(&desk.call, cancel).await? {
-            Ok(cancelled) => cancelled.change,
-            Err(refusal) => return Ok(opened.back("failed", words::refusal(context, &refusal))),
-        };
+    let after = match or_refusal(preview(&opened, link.stay, 0).await)? {
+        Ok(cancelled) => cancelled,
+        Err(refusal) => return Ok(opened.back("failed", words::refusal(context, &refusal))),
+    };
+    let refund = summary::refund(&after);
+    let fee = if let Some(stay) = link.stay {
         let mut others = reservation.clone();
         others.stays.retain(|other| other.number != stay);
         let fee_of_all = reservation.discounted(reservation.as_quote()).penalty_at(now);
-        let fee = fee_of_all - others.discounted(change.quote.clone()).penalty_at(now);
-        (Some(change.quote.total), change.refund, fee.clamp(0, reservation.fee_max().max(0)))
+        (fee_of_all - others.discounted(after.as_quote()).penalty_at(now))
+            .clamp(0, reservation.fee_max().max(0))
     } else {
-        (None, reservation.refund_with(0), reservation.penalty_at(now))
+        reservation.penalty_at(now)
+    };
+    let with_fee = match or_refusal(preview(&opened, link.stay, fee).await)? {
+        Ok(after) => opened.summary(&after, summary::refund(&after)),
+        Err(refusal) => words::refusal(context, &refusal),
     };
     form.fill("/fee", fee.to_string());
     let action = if link.stay.is_some() { "desk-cancel-room" } else { "desk-cancel-booking" };
@@ -89,7 +88,7 @@ pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
     let page = CancelPage {
         link,
         form: form.view(),
-        total,
+        results: [opened.summary(&after, refund), with_fee],
         refund,
         fee,
         currency: reservation.currency,
@@ -101,13 +100,27 @@ pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
     opened.show(&title, &page)
 }
 
+/// The booking after the cancellation with this fee.
+async fn preview(opened: &Opened, stay: Option<u16>, fee: i64) -> Result<Reservation, Failure<Refusal>> {
+    let Reservation { id: reservation, currency, .. } = opened.reservation;
+    let penalty = Some(Money::new(fee, currency));
+    let cancel = Cancel { reservation, expect: None, penalty, refunds_at_day_end: false };
+    let Some(stay) = stay else { return opened.preview(cancel).await };
+    Ok(opened.preview(of_room(&cancel, stay)).await?.reservation)
+}
+
+const fn of_room(cancel: &Cancel, stay: u16) -> CancelRoom {
+    let Cancel { reservation, expect, penalty, refunds_at_day_end } = *cancel;
+    CancelRoom { reservation, expect, stay, penalty, refunds_at_day_end }
+}
+
 /// Returns the notice of the cancellation. `None` after a refusal, which the form then shows.
 async fn send(
     opened: &Opened,
     form: &mut Form<Cancellation>,
     stay: Option<u16>,
 ) -> Result<Option<String>, PageError> {
-    let Opened { desk, reservation: before, .. } = opened;
+    let before = &opened.reservation;
     let locale = opened.locale();
     let Cancellation { keep, fee, amount, refund_now } = form.value.clone();
     let refunds_at_day_end = !refund_now;
@@ -120,28 +133,12 @@ async fn send(
             return Ok(None);
         }
     };
-    let reservation = before.id;
     let penalty = Some(Money::new(kept, before.currency));
-    let expect = form.opened_with::<u32>();
-    let refund = if let Some(stay) = stay {
-        let cancelled =
-            opened.send(form, CancelRoom { reservation, expect, stay, penalty, refunds_at_day_end }).await?;
-        cancelled.map(|cancelled| (cancelled.change.refund, cancelled.reservation.billing.refund_due_at))
-    } else {
-        let cancelled =
-            opened.send(form, Cancel { reservation, expect, penalty, refunds_at_day_end }).await?;
-        cancelled.map(|cancelled| (before.refund_with(cancelled.penalty()), cancelled.billing.refund_due_at))
+    let cancel = Cancel { reservation: before.id, expect: form.opened_with(), penalty, refunds_at_day_end };
+    let after = match stay {
+        Some(stay) => opened.send(form, of_room(&cancel, stay)).await?.map(|changed| changed.reservation),
+        None => opened.send(form, cancel).await?,
     };
-    let notice = |refund: i64| match (stay, refund, opened.price(refund)) {
-        (None, 0, _) => text!(locale, "desk-booking-cancelled"),
-        (None, _, back) => text!(locale, "desk-booking-cancelled-with-refund", back = back),
-        (Some(_), 0, _) => text!(locale, "desk-room-cancelled"),
-        (Some(_), _, back) => text!(locale, "desk-room-cancelled-with-refund", refund = back),
-    };
-    let with_date = |(refund, due_at): (i64, Option<protocol::Timestamp>)| {
-        let at = due_at.filter(|_| refund > 0).map(|at| format::instant(locale, at, &desk.hotel.time_zone));
-        let later = at.map(|at| text!(locale, "desk-refund-sent-at", at = at));
-        locale.language.join_sentences(&[notice(refund)].into_iter().chain(later).collect::<Vec<_>>())
-    };
-    Ok(refund.map(with_date))
+    let done = if stay.is_some() { "desk-room-cancelled" } else { "desk-booking-cancelled" };
+    Ok(after.map(|after| opened.notice(done, &after, summary::refund(&after))))
 }

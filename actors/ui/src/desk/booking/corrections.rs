@@ -1,12 +1,13 @@
 //! Staff puts a bill right: writes off a balance, splits a charge, reverses a line, or takes a cancellation back.
 
 use contracts::reservations::{
-    LineNumber, Payer, ReasonInput, Reinstate, ReinstateRoom, ReverseLine, SplitLine, Status, Stay, WriteOff,
-    WriteOffInput, WriteOffKind,
+    LineNumber, Payer, ReasonInput, Refusal, Reinstate, ReinstateRoom, Reservation, ReverseLine, SplitLine,
+    Status, WriteOff, WriteOffInput, WriteOffKind,
 };
 use domain::Money;
 use domain::input::PositiveAmount;
 use edge::post;
+use group::Failure;
 use input::Input;
 use poem::{Response, Route, handler};
 use serde::Serialize;
@@ -14,8 +15,12 @@ use serde::Serialize;
 use super::bill::Bill;
 use super::postings::with_credit;
 use super::{Opened, Posted, StayNumber};
+use crate::desk::{actions, words};
 use crate::kit::form::Choice;
 use crate::kit::{Form, FormView, PageContext, PageError, text};
+
+/// The most cancelled rooms whose reinstatement the page of a booking previews.
+const PREVIEWS_MAX: usize = 5;
 
 pub(super) fn add_to(routes: Route) -> Route {
     routes
@@ -106,28 +111,41 @@ pub(super) fn reversal_form(context: &PageContext, line: u32) -> FormView {
 
 #[derive(Serialize)]
 pub(super) struct Reinstatement {
-    /// For the whole booking.
-    form: Option<FormView>,
-    /// The number and the description of each room that can be reinstated alone.
-    rooms: Vec<(u16, String)>,
+    /// For the whole booking, with its result.
+    whole: Option<(FormView, String)>,
+    /// The number, the description and the result of each room that can be reinstated alone.
+    rooms: Vec<(u16, String, String)>,
 }
 
-pub(super) fn reinstatement(opened: &Opened) -> Reinstatement {
+pub(super) async fn reinstatement(opened: &Opened) -> Reinstatement {
     let Opened { context, desk, reservation, .. } = opened;
-    let is_possible = reservation.status() == Status::Cancelled
-        && opened.can_bill()
-        && desk.today < reservation.departure();
+    let id = reservation.id;
+    let result = |preview: Result<Reservation, Failure<Refusal>>| match preview {
+        Ok(after) => Some(opened.summary(&after, 0)),
+        Err(Failure::Refused(Refusal::NotReinstatable(_))) => None,
+        // Staff may be able to remove it, such as by freeing a room.
+        Err(Failure::Refused(obstacle)) => Some(words::refusal(context, &obstacle)),
+        Err(_) => Some(String::new()),
+    };
+    let mut whole = None;
+    if reservation.status() == Status::Cancelled && opened.can_bill() {
+        whole = result(opened.preview(Reinstate { reservation: id, reason: None, expect: None }).await);
+    }
     let goes_on = matches!(reservation.status(), Status::Confirmed | Status::CheckedIn);
     let is_kept = |number| reservation.changes.cancelled_rooms.iter().any(|room| room.stay == number);
-    let can_return = |stay: &&Stay| goes_on && is_kept(stay.number) && desk.today < stay.check_out();
-    let room = |stay: &Stay| {
+    let mut rooms = Vec::new();
+    for stay in reservation.cancelled_stays.iter().filter(|stay| goes_on && is_kept(stay.number)) {
+        let command = ReinstateRoom { reservation: id, stay: stay.number, expect: None };
+        let shown = match rooms.len() {
+            _ if actions::is_over(context, desk, stay.check_out()) => None,
+            0..PREVIEWS_MAX => result(opened.preview(command).await),
+            _ => Some(String::new()),
+        };
         let names: Vec<_> = [&stay.room_name].into_iter().chain(&stay.guest_name).cloned().collect();
-        (stay.number, names.join(" · "))
-    };
-    Reinstatement {
-        form: is_possible.then(|| Form::<ReasonInput>::new(context).view_for("reinstate")),
-        rooms: reservation.cancelled_stays.iter().filter(can_return).map(room).collect(),
+        rooms.extend(shown.map(|shown| (stay.number, names.join(" · "), shown)));
     }
+    let form = || Form::<ReasonInput>::new(context).view_for("reinstate");
+    Reinstatement { whole: whole.map(|shown| (form(), shown)), rooms }
 }
 
 #[handler]
@@ -164,7 +182,8 @@ async fn reverse(Posted(opened): Posted) -> Result<Response, PageError> {
     let Reversal { line, why: ReasonInput { reason } } = opened.button()?;
     let back = opened.tab_href(opened.tab()?.payer);
     let request = ReverseLine { reservation: opened.reservation.id, line, reason, expect: None };
-    opened.report_at(opened.call(request).await.map(|_| text!(opened.locale(), "desk-line-reversed")), &back)
+    let after = opened.call(request).await.map(|posted| posted.reservation);
+    opened.report_at(after.map(|after| opened.notice("desk-line-reversed", &after, 0)), &back)
 }
 
 #[handler]
@@ -176,5 +195,5 @@ async fn reinstate(Posted(opened): Posted) -> Result<Response, PageError> {
         let ReasonInput { reason } = opened.button()?;
         opened.call(Reinstate { reservation, reason, expect: None }).await
     };
-    opened.report(reinstated.map(|_| text!(opened.locale(), "desk-booking-reinstated")))
+    opened.report(reinstated.map(|after| opened.notice("desk-booking-reinstated", &after, 0)))
 }

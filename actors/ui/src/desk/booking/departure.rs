@@ -52,9 +52,9 @@ pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
     let given_up = nights.lines.iter().filter(|line| line.date >= date && line.item.is_in_room_price());
     let (companies, guests): (Vec<Payer>, Vec<Payer>) =
         given_up.map(|line| line.payer).partition(|payer| payer.company().is_some());
-    // A guest who pays for the room is told nothing about the other rooms.
-    let own =
-        link.stay.map(Payer::Guest).filter(|own| guests.contains(own) && !guests.contains(&Payer::Booker));
+    // A guest with a bill of her own is told nothing about the other rooms, unless the booker pays for hers.
+    let has_bill = |own: &Payer| reservation.totals_by_payer().contains_key(own);
+    let own = link.stay.map(Payer::Guest).filter(|own| has_bill(own) && !guests.contains(&Payer::Booker));
     let mut choices: Vec<(i64, String)> = Vec::new();
     for fee in [None, Some(0), Some(whole)] {
         if choices.iter().any(|(known, _)| Some(*known) == fee) {
@@ -70,32 +70,26 @@ pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
         };
         let fee = after.folio.sum(is_fee) - reservation.folio.sum(is_fee);
         let billed = fee - (after.folio.sum_of_guests(is_fee) - reservation.folio.sum_of_guests(is_fee));
-        let totals = own.map_or_else(|| after.totals(), |own| after.totals_of(own));
         let terms = match fee {
             0 => text!(locale, "desk-no-fee"),
             _ if fee == whole => text!(locale, "desk-charge-remaining-nights"),
             _ => text!(locale, "desk-rate-fee", amount = opened.price(fee)),
         };
-        let result = match (totals.refundable, totals.due) {
-            (0, 0) => text!(locale, "desk-balance-settled"),
-            (0, due) => text!(locale, "desk-amount-to-pay", amount = opened.price(due)),
-            (refund, _) => text!(locale, "desk-refund-at-day-end", amount = opened.price(refund)),
-        };
-        let billed = text!(locale, "desk-company-billed", amount = opened.price(billed));
-        let result = if companies.is_empty() {
-            result
-        } else if guests.is_empty() && totals.refundable == 0 {
-            billed
-        } else {
-            format!("{billed}, {result}")
-        };
-        choices.push((fee, format!("{terms}: {result}")));
+        let mut result = opened.balance(&after, own, 0);
+        if !companies.is_empty() {
+            result.insert(0, text!(locale, "desk-company-billed", amount = opened.price(billed)));
+        } else if result.is_empty() {
+            result.push(text!(locale, "desk-balance-settled"));
+        }
+        choices.push((fee, format!("{terms}: {}", result.join(" · "))));
     }
     let doors = desk.rooms_of(context, reservation).await?.rooms;
     let title = opened.title("desk-early-departure", link.stay).await?;
+    let mut form = Form::<Link>::new(context);
+    form.set_version(reservation.version);
     let page = DeparturePage {
         link,
-        form: Form::<Link>::new(context).view(),
+        form: form.view(),
         rooms: stays.iter().map(|stay| words::room_name(locale, reservation, stay, &doors)).collect(),
         date,
         whole: Money::new(whole, reservation.currency),

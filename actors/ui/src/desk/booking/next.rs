@@ -167,6 +167,9 @@ impl Actions<'_> {
         let action = actions::reversible(self.opened, one).filter(|_| stay.is_some() || entry.stay.is_none());
         let undo = action.map(|action| self.undo(action, stay));
         let mut text = text!(locale, key, name = self.name(stay));
+        if one.is_shortened() && !reservation.terms.is_day_use {
+            text = format!("{text} {}.", self.opened.summary(reservation, 0));
+        }
         let lacks_room = |own: &Stay| {
             own.state == StayState::InHouse
                 && stay.is_none_or(|number| number == own.number)

@@ -135,6 +135,11 @@ impl Opened {
         self.context.client().call(&self.desk.call, request).await
     }
 
+    /// The reply that a command would have.
+    pub async fn preview<M: Variant>(&self, command: M) -> Result<M::Reply, Refused<M>> {
+        Ok(self.context.client().preview(&self.desk.call, command).await?.reply)
+    }
+
     /// Under the key of a form.
     pub async fn call_once<M: Variant>(&self, form: &FormState, command: M) -> Result<M::Reply, Refused<M>> {
         self.context.client().call(&form.keyed(&self.context, &self.desk.call), command).await

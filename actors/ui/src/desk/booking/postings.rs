@@ -266,7 +266,7 @@ async fn post_line(opened: Opened) -> Result<Response, PageError> {
         let request = PostLine { stay, payer, ..PostLine::new(opened.reservation.id, line) };
         if let Some(posted) = opened.send(form, request).await? {
             let payer = posted.reservation.folio.line(posted.number).map_or(tab.payer, |line| line.payer);
-            let done = text!(context.locale, "desk-posted-to-folio");
+            let done = opened.notice("desk-posted-to-folio", &posted.reservation, 0);
             // The next article is usually for the same room.
             let back = match stay.filter(|_| kind == "extra" && payer.stay().is_none()) {
                 Some(stay) => format!("{}?payer={payer}&post_to={stay}", opened.href()),

@@ -3,18 +3,23 @@
 use std::collections::BTreeSet;
 
 use contracts::reservations::{
-    AgreedPrice, AgreedPriceUnit, ChangeStay, InvalidField, Night, PreviewPrice, Quote, Refusal, Reservation,
-    StayChange,
+    AgreedPrice, AgreedPriceUnit, CHANGE_OFFER_CHARS_MAX, ChangeStay, InvalidField, Night, PreviewPrice,
+    Quote, Refusal,
 };
 use domain::input::Amount;
+use group::Failure;
 use input::{Input, Text};
 use poem::{Response, handler};
 use serde::Serialize;
 
+use super::cost::{self, Cost};
 use super::{Link, Opened};
 use crate::desk::words;
 use crate::kit::format::{self, amount};
-use crate::kit::{Form, FormView, Locale, PageContext, PageError, template, text};
+use crate::kit::{Form, FormView, Locale, PageContext, PageError, or_refusal, template, text};
+
+/// A price, and the command whose preview the page has shown for it.
+const SEALED: token::Packed<(AgreedPrice, ChangeStay)> = token::Packed::named("desk-price");
 
 pub(super) fn agreed(price: Option<i64>, per: Option<AgreedPriceUnit>) -> Option<AgreedPrice> {
     Some(per.unwrap_or_default().price(price?))
@@ -26,7 +31,7 @@ struct NewPrice {
     agreed_price: i64,
     agreed_per: Option<AgreedPriceUnit>,
     /// [`PricePage::shown`].
-    #[input(Text<0, 60>, default)]
+    #[input(Text<0, CHANGE_OFFER_CHARS_MAX>, default)]
     shown: String,
 }
 
@@ -40,64 +45,13 @@ struct PricePage {
     cost: Option<Cost>,
     /// Why the price that was typed cannot be saved.
     obstacle: Option<String>,
-    /// The version of the reservation, and the total of `cost`.
+    /// See [`SEALED`].
     shown: String,
 }
 
 template!(PricePage, "desk/booking/price.html");
 
-/// The money that follows from a change.
-#[derive(Default, Serialize)]
-pub(super) struct Cost {
-    /// The total of the booking afterwards.
-    total: Option<String>,
-    difference: String,
-    /// `3 × €95.00, 1 × €110.00`
-    nights: Option<String>,
-    free_nights: Option<String>,
-    refund: Option<String>,
-}
-
-impl Cost {
-    pub fn of_new_rooms(locale: Locale, quote: &Quote) -> Self {
-        Self { difference: signed(locale, quote.total, quote), ..Self::default() }
-    }
-
-    pub fn of_change(locale: Locale, reservation: &Reservation, change: &StayChange) -> Self {
-        let quote = &change.quote;
-        let refund = change.refund;
-        let price = |minor: i64| amount(locale, minor, quote.currency);
-        let changed = quote.changed_room.and(quote.changed_parts().next()).unwrap_or(quote);
-        let prices: Vec<i64> = changed.nights_with_rooms().map(|(_, price)| price).collect();
-        let mut stays = quote.stays(&reservation.stays, reservation.last_stay_number());
-        stays.retain(|stay| quote.changed_parts().any(|part| part.part_number == stay.part_number));
-        Self {
-            total: Some(price(quote.total + change.penalty)),
-            difference: signed(locale, change.difference(), quote),
-            nights: Some(night_prices(locale, &prices, changed)),
-            free_nights: free_nights(locale, stays.iter().flat_map(|stay| &stay.nights)),
-            refund: (refund > 0).then(|| match reservation.deferred_refund().min(refund) {
-                0 => text!(locale, "desk-refund-preview", refund = price(refund)),
-                deferred => {
-                    let refund = price(refund);
-                    let deferred = price(deferred);
-                    text!(locale, "desk-refund-preview-with-deferred", refund = refund, deferred = deferred)
-                }
-            }),
-        }
-    }
-}
-
-fn signed(locale: Locale, difference: i64, quote: &Quote) -> String {
-    let price = amount(locale, difference.abs(), quote.currency);
-    match difference {
-        0 => text!(locale, "desk-same-price"),
-        1.. => format!("+ {price}"),
-        _ => format!("− {price}"),
-    }
-}
-
-fn night_prices(locale: Locale, prices: &[i64], quote: &Quote) -> String {
+pub(super) fn night_prices(locale: Locale, prices: &[i64], quote: &Quote) -> String {
     let runs = prices.chunk_by(|one, next| one == next);
     let runs: Vec<_> =
         runs.map(|run| format!("{} × {}", run.len(), amount(locale, run[0], quote.currency))).collect();
@@ -134,38 +88,29 @@ pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
     let mut form = Form::<NewPrice>::new(context);
     let is_submitted = opened.submitted(&mut form)?.is_some();
     let typed = Form::<NewPrice>::new(context).read(&opened.fields).filter(|_| context.is_posted());
-    let version = format!("{}.", reservation.version);
-    let done = || opened.back("", text!(locale, "desk-price-change-done"));
-    let mut change = None;
-    let mut refused = None;
-    if let Some(price) = typed.and_then(|typed| agreed(Some(typed.agreed_price), typed.agreed_per)) {
-        let preview = PreviewPrice { reservation: reservation.id, stay, quote: None, price };
-        match context.attempt(&desk.call, preview).await? {
-            Ok(previewed) => change = Some(previewed),
-            // The form has shown a change, which has been made: it is posted again.
-            Err(Refusal::NothingChanges)
-                if is_submitted
-                    && !form.value.shown.is_empty()
-                    && !form.value.shown.starts_with(&version) =>
-            {
-                return Ok(done());
+    let price = typed.and_then(|typed| agreed(Some(typed.agreed_price), typed.agreed_per));
+    let seal = &context.site.dependencies.offers;
+    let confirmed = seal.unpack(&SEALED, &form.value.shown).filter(|(shown, command)| {
+        is_submitted && Some(*shown) == price && command.reservation == reservation.id
+    });
+    let is_unconfirmed = is_submitted && confirmed.is_none();
+    if let Some((_, command)) = confirmed
+        && let Some(changed) = opened.send(&mut form, command).await?
+    {
+        let (tone, done) = cost::report(&opened, "desk-price-change-done", &changed.reservation).await;
+        return Ok(opened.back(tone, done));
+    }
+    let (mut cost, mut refused, mut shown) = (None, None, String::new());
+    if let Some(price) = price {
+        match or_refusal(preview(&opened, stay, price).await)? {
+            Ok((command, previewed)) => {
+                (cost, shown) = (Some(previewed), seal.pack(&SEALED, &(price, command)))
             }
             Err(refusal) => refused = Some(obstacle(context, &refusal)),
         }
     }
-    let key = |change: &StayChange| format!("{version}{}", change.quote.total);
-    match change.as_ref().filter(|_| is_submitted) {
-        Some(change) if key(change) == form.value.shown => {
-            let command = ChangeStay {
-                expect: Some(reservation.version),
-                ..ChangeStay::new(reservation.id, change.quote.clone())
-            };
-            if opened.outcome(&mut form, opened.call(command).await)?.is_some() {
-                return Ok(done());
-            }
-        }
-        Some(_) => form.fail(text!(locale, "desk-nothing-saved"), text!(locale, "desk-check-new-offers")),
-        None => {}
+    if is_unconfirmed && cost.is_some() {
+        form.fail(text!(locale, "desk-nothing-saved"), text!(locale, "desk-check-new-offers"));
     }
     let booked = reservation.as_quote();
     let (rooms, prices): (String, Vec<i64>) = match own {
@@ -179,9 +124,21 @@ pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
         booked: format!("{rooms} · {}", night_prices(locale, &prices, &booked)),
         is_one_room: own.is_some(),
         has_nights_over: own.map_or(booked.stay.check_in(), |stay| stay.nights[0].date) < desk.today,
-        cost: change.as_ref().map(|change| Cost::of_change(locale, reservation, change)),
+        cost,
         obstacle: refused,
-        shown: change.as_ref().map(key).unwrap_or_default(),
+        shown,
     };
     opened.show(&title, &page)
+}
+
+async fn preview(
+    opened: &Opened,
+    stay: Option<u16>,
+    price: AgreedPrice,
+) -> Result<(ChangeStay, Cost), Failure<Refusal>> {
+    let reservation = opened.reservation.id;
+    let quote = opened.call(PreviewPrice { reservation, stay, quote: None, price }).await?.quote;
+    let command =
+        ChangeStay { expect: Some(opened.reservation.version), ..ChangeStay::new(reservation, quote) };
+    Ok((command.clone(), Cost::of_change(opened, command).await?))
 }

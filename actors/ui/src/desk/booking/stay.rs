@@ -15,15 +15,25 @@ use input::{Input, Int, Lines, Text};
 use poem::{Response, Route, handler};
 use serde::{Deserialize, Serialize};
 
-use super::price::{self, Cost};
-use super::{Link, Opened, cancel, departure, moves, rooms};
+use super::cost::{self, Cost};
+use super::{Link, Opened, cancel, departure, moves, price, rooms};
 use crate::desk::words;
 use crate::kit::form::FormState;
 use crate::kit::{Fields, Form, FormView, PageError, format, template, text};
 use crate::parts::extras::{self, ExtraField};
 
-/// An offer, its request, the version of the reservation for which it was priced, and how.
-type Sealed = (Quote, GetOffers, u32, Pricing);
+/// An offer, with the request that it answers.
+#[derive(Serialize, Deserialize)]
+struct Sealed {
+    quote: Quote,
+    request: GetOffers,
+    /// That of the reservation for which it was priced.
+    version: u32,
+    pricing: Pricing,
+    /// The [digest](Cost::digest) of the cost that was shown.
+    cost: u128,
+}
+
 const SEALED: token::Packed<Sealed> = token::Packed::named("desk-change");
 
 pub(super) fn add_to(routes: Route) -> Route {
@@ -93,7 +103,7 @@ struct ChangePage {
     can_keep_price: bool,
     extras: Vec<ExtraField>,
     offers: Vec<OfferRow>,
-    /// Why the agreed price leaves no offer.
+    /// Why all offers would be refused.
     obstacle: Option<String>,
 }
 
@@ -152,13 +162,13 @@ async fn page(opened: &Opened, adds: bool) -> Result<Response, PageError> {
     }
     let shown = context.site.dependencies.offers.unpack(&SEALED, &form.value.offer);
     let plan = own.map_or(booked.rate_plan, |stay| stay.last_night().rate_plan);
-    let chosen = shown.as_ref().map_or(plan, |(quote, ..)| quote.rate_plan);
+    let chosen = shown.as_ref().map_or(plan, |shown| shown.quote.rate_plan);
     let mut offers: Vec<OfferRow> = Vec::new();
     let pricing = form.value.pricing();
     let mut obstacle = None;
     if let Some(request) = request {
         match shown.filter(|_| is_submitted) {
-            Some(sealed) if sealed.1 == request && sealed.3 == pricing => {
+            Some(sealed) if sealed.request == request && sealed.pricing == pricing => {
                 if let Some((tone, done)) = send(opened, &mut form, sealed).await? {
                     return Ok(opened.back(tone, done));
                 }
@@ -176,7 +186,8 @@ async fn page(opened: &Opened, adds: bool) -> Result<Response, PageError> {
         for row in join_all(rows).await {
             match row {
                 Ok(row) => offers.push(row),
-                Err(Failure::Refused(refusal)) if matches!(pricing, Pricing::Agreed(_)) => {
+                Err(Failure::Refused(Refusal::NothingChanges)) if !matches!(pricing, Pricing::Agreed(_)) => {}
+                Err(Failure::Refused(refusal)) => {
                     obstacle = Some(price::obstacle(context, &refusal));
                 }
                 Err(_) => {}
@@ -271,29 +282,21 @@ fn with_defaults(fields: &Fields, start: &GetOffers, extras: &[ExtraField]) -> F
 
 /// Fails for a change that would be refused.
 async fn row(
-    Opened { context, desk, reservation, .. }: &Opened,
+    opened: &Opened,
     request: &GetOffers,
     mut quote: Quote,
     pricing: Pricing,
 ) -> Result<OfferRow, Failure<Refusal>> {
-    let cost = match (request.change_of, pricing) {
-        (None, _) => Cost::of_new_rooms(context.locale, &quote),
-        (Some(id), Pricing::Agreed(price)) => {
-            let preview =
-                PreviewPrice { reservation: id, stay: quote.changed_room, quote: Some(quote), price };
-            let change = context.client().call(&desk.call, preview).await?;
-            quote = change.quote.clone();
-            Cost::of_change(context.locale, reservation, &change)
-        }
-        (Some(id), _) => {
-            let keep_price = pricing == Pricing::Kept;
-            let command = ChangeStay { keep_price, ..ChangeStay::new(id, quote.clone()) };
-            let changed = context.client().preview(&desk.call, command).await?.reply;
-            Cost::of_change(context.locale, reservation, &changed.change)
-        }
-    };
+    let Opened { context, reservation, .. } = opened;
+    if let (Some(reservation), Pricing::Agreed(price)) = (request.change_of, pricing) {
+        let agreed = PreviewPrice { reservation, stay: quote.changed_room, quote: Some(quote), price };
+        quote = opened.call(agreed).await?.quote;
+    }
+    let cost = preview(opened, request, quote.clone(), pricing).await?;
     let changed = quote.changed_room.and(quote.changed_parts().next()).unwrap_or(&quote);
-    let sealed = (quote.clone(), request.clone(), reservation.version, pricing);
+    let version = reservation.version;
+    let sealed =
+        Sealed { quote: quote.clone(), request: request.clone(), version, pricing, cost: cost.digest() };
     Ok(OfferRow {
         sealed: context.site.dependencies.offers.pack(&SEALED, &sealed),
         room: changed.rooms_text(),
@@ -307,35 +310,57 @@ async fn row(
     })
 }
 
+async fn preview(
+    opened: &Opened,
+    request: &GetOffers,
+    quote: Quote,
+    pricing: Pricing,
+) -> Result<Cost, Failure<Refusal>> {
+    let Some(reservation) = request.change_of else { return Cost::of_new_rooms(opened, quote).await };
+    let keep_price = pricing == Pricing::Kept;
+    Cost::of_change(opened, ChangeStay { keep_price, ..ChangeStay::new(reservation, quote) }).await
+}
+
 /// Returns the tone and the text of the notice. `None` after a refusal, which the form then shows.
 async fn send(
     opened: &Opened,
     form: &mut Form<Wanted>,
-    (quote, request, version, pricing): Sealed,
+    Sealed { quote, request, version, pricing, cost }: Sealed,
 ) -> Result<Option<(&'static str, String)>, PageError> {
     let Opened { context, desk, reservation: before, .. } = opened;
     let locale = context.locale;
+    // Another booking can take the guest's room without a new version of this one.
+    if version == before.version
+        && preview(opened, &request, quote.clone(), pricing).await.is_ok_and(|now| now.digest() != cost)
+    {
+        form.fail(text!(locale, "desk-nothing-saved"), text!(locale, "desk-result-differs"));
+        return Ok(None);
+    }
     let reservation = before.id;
     let expect = Some(version);
     if request.change_of.is_none() {
         let guest_names = words::read_names(&form.value.guest_names);
-        let added = opened.send(form, AddStays { reservation, quote, guest_names, expect }).await?;
-        return Ok(added.map(|_| ("", text!(locale, "desk-room-added"))));
+        let command = AddStays { reservation, quote, guest_names, expect };
+        let Some(after) = opened.send(form, command).await? else { return Ok(None) };
+        return Ok(Some(cost::report(opened, "desk-room-added", &after).await));
     }
     let stay = quote.changed_room.unwrap_or(before.lead_stay().number);
     let keep_price = pricing == Pricing::Kept;
     let command = ChangeStay { expect, keep_price, ..ChangeStay::new(reservation, quote) };
-    if opened.send(form, command).await?.is_none() {
-        return Ok(None);
-    }
+    let Some(changed) = opened.send(form, command).await? else { return Ok(None) };
+    let mut after = changed.reservation;
     // The bar was dragged to other dates and to another room at once.
-    if let room @ Some(_) = form.value.room
-        && let Err(refusal) = context
+    if let room @ Some(_) = form.value.room {
+        match context
             .attempt(&desk.call, AssignRoom { reservation, expect: None, stay, room, from: None })
             .await?
-    {
-        let why = words::refusal(context, &refusal);
-        return Ok(Some(("heed", text!(locale, "desk-stay-changed-unmoved", why = why))));
+        {
+            Ok(moved) => after.stays = moved.stays,
+            Err(refusal) => {
+                let why = words::refusal(context, &refusal);
+                return Ok(Some(("heed", text!(locale, "desk-stay-changed-unmoved", why = why))));
+            }
+        }
     }
-    Ok(Some(("", text!(locale, "desk-stay-change-done"))))
+    Ok(Some(cost::report(opened, "desk-stay-change-done", &after).await))
 }

@@ -1,0 +1,116 @@
+//! The words for a booking after a command. They are the same for its preview and for its reply.
+//!
+//! A notice is made from the reply alone. When a form is posted again, the booking that the handler has read is already changed.
+
+use contracts::reservations::{FolioItem, GetRooms, Payer, Refusal, Reservation, State, Stay, StayState};
+use domain::{Date, RoomId};
+use group::Failure;
+
+use super::Opened;
+use crate::desk::words;
+use crate::kit::{format, text};
+
+/// The sum of all charges, with the taxes that are paid at the hotel. A hold has no folio yet.
+pub(super) fn bill_total(reservation: &Reservation) -> i64 {
+    if reservation.was_confirmed() {
+        return reservation.folio.sum(FolioItem::is_charge);
+    }
+    let at_hotel = reservation.parts.iter().flat_map(|part| &part.taxes_at_hotel).map(|tax| tax.amount);
+    reservation.booked_total() + at_hotel.sum::<i64>()
+}
+
+/// The overpayment that a cancellation or a change has just left.
+pub(super) fn refund(after: &Reservation) -> i64 {
+    match after.state {
+        State::Cancelled { refund, .. } => refund,
+        _ => after.change().map_or(0, |change| change.refund),
+    }
+}
+
+/// The part of a change's or a cancellation's `refund` that the bank was told to send. The rest is still refundable.
+pub(super) fn sent_to_cards(after: &Reservation, refund: i64) -> i64 {
+    (refund - after.totals().refundable).max(0)
+}
+
+impl Opened {
+    /// The money that is to move for one payer or for all guests, and how: `€100.00 is refunded`, `€6.20 to pay out at the desk`.
+    /// `refund` is that of a change or a cancellation.
+    pub(super) fn balance(&self, after: &Reservation, only: Option<Payer>, refund: i64) -> Vec<String> {
+        let (mut at_day_end, mut by_hand, mut owed, mut due) = (0, 0, 0, 0);
+        let mut payers = after.totals_by_payer();
+        payers.retain(|payer, _| only.is_none_or(|only| only == *payer));
+        for (payer, totals) in payers {
+            let waiting = after.refund_due_at().map_or(0, |_| totals.refundable);
+            let to_cards: i64 = after.card_refunds(payer, waiting).iter().map(|part| part.amount).sum();
+            // Before check-out, a refund leaves the charges that are due at the hotel unpaid.
+            let credit = totals.credit - to_cards;
+            let payout = after.payouts().find(|(own, _)| *own == payer).map_or(0, |(_, amount)| amount);
+            at_day_end += to_cards;
+            by_hand += credit.clamp(0, payout);
+            owed += (credit - payout).max(0);
+            due += after.due_from(payer) - credit.min(0);
+        }
+        let amounts = [
+            (sent_to_cards(after, refund), "desk-refund-preview"),
+            (at_day_end, "desk-refund-at-day-end"),
+            (by_hand, "desk-refund-by-hand"),
+            (owed, "desk-owed-amount"),
+            (due, "desk-amount-to-pay"),
+        ];
+        let amounts = amounts.into_iter().filter(|(amount, _)| *amount > 0);
+        amounts.map(|(amount, key)| text!(self.locale(), key, amount = self.price(amount))).collect()
+    }
+
+    /// The total of the bill, and its [balance](Self::balance).
+    pub(super) fn summary(&self, after: &Reservation, refund: i64) -> String {
+        let mut parts = self.balance(after, None, refund);
+        parts.insert(0, text!(self.locale(), "desk-bill-total", total = self.price(bill_total(after))));
+        parts.join(" · ")
+    }
+
+    /// The message `done`, and the [summary](Self::summary).
+    pub(super) fn notice(&self, done: &str, after: &Reservation, refund: i64) -> String {
+        format!("{} {}.", text!(self.locale(), done), self.summary(after, refund))
+    }
+
+    /// A sentence for each time that guests who have a room in `before`, or were promised one, must leave it during their stay.
+    pub(super) async fn room_moves(
+        &self,
+        before: &Reservation,
+        after: &Reservation,
+    ) -> Result<Vec<String>, Failure<Refusal>> {
+        let locale = self.locale();
+        let mut sentences = Vec::new();
+        for stay in &after.stays {
+            let Some(booked) = before.stay(stay.number) else { continue };
+            for (date, old, new) in moves(booked, stay, self.desk.today) {
+                let doors = self.call(GetRooms::new(after.hotel, new.into_iter().chain([old]))).await?.rooms;
+                let number =
+                    |id: RoomId| Some(doors.iter().find(|door| door.room.id == id)?.room.number.as_str());
+                let old = number(old).unwrap_or_default();
+                let name = guest_texts::guest_name(locale, words::guest(after, stay));
+                let date = format::day(locale, date);
+                sentences.push(match new.and_then(number) {
+                    Some(new) => {
+                        text!(locale, "desk-must-move", name = name, date = date, old = old, new = new)
+                    }
+                    None => text!(locale, "desk-must-leave-room", name = name, date = date, old = old),
+                });
+            }
+        }
+        Ok(sentences)
+    }
+}
+
+/// The date, the old room and the new room of each move that is still to be made.
+fn moves(before: &Stay, after: &Stay, today: Date) -> Vec<(Date, RoomId, Option<RoomId>)> {
+    let is_fixed = after.state == StayState::InHouse || (after.is_room_locked && !after.state.has_ended());
+    let has_moved_today = before.moved.is_some_and(|(date, _)| date == today);
+    let mut room = before.room_on(if has_moved_today { today } else { today.plus_days(-1) });
+    let mut moves = Vec::new();
+    for night in after.nights.iter().filter(|night| is_fixed && night.date >= today) {
+        moves.extend(room.filter(|_| room != night.room).map(|old| (night.date, old, night.room)));
+        room = night.room;
+    }
+    moves
+}
