@@ -57,5 +57,10 @@ export async function chart(page) {
   await press("Book");
   await isIn("Nora", 6);
   await press("Close");
+  // On a phone, a bar of one night with a balance still shows its name.
+  const size = page.viewportSize();
+  await page.setViewportSize({ width: 390, height: 844 });
+  assert(await bar(page, "Nora").evaluate((one) => one.scrollWidth <= one.clientWidth), "the name is cut off");
+  await page.setViewportSize(size);
   assert(await page.evaluate(() => window.lastRow?.isConnected), "the chart was left, or an unchanged row was replaced");
 }
