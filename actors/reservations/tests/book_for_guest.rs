@@ -95,3 +95,18 @@ fn a_hold_gets_its_room_when_it_is_paid() {
     pay(&bench, &held, 1);
     assert_eq!((status(&bench, held.id), rooms_of(&bench, &rooms, &held)), (Status::Confirmed, vec![1, 1]));
 }
+
+#[test]
+fn the_confirmation_waits_for_the_payment_that_staff_has_taken() {
+    let (bench, rooms) = with_rooms();
+    let confirmations = || {
+        let effects = bench.effects().into_iter();
+        effects.filter(|effect| matches!(effect, Effect::Mail { occasion: Occasion::Confirmed, .. })).count()
+    };
+    let booked = bench.call(&clerk(), booking(&bench, rooms[0], CASH)).unwrap();
+    assert_eq!(confirmations(), 0, "it would ask for the total");
+    pay(&bench, &booked, booked.dues.open_payment.unwrap().0);
+    assert_eq!(confirmations(), 1);
+    cancel(&bench, &administrator(), booked.id).unwrap();
+    assert_eq!(confirmations(), 0);
+}

@@ -574,3 +574,23 @@ fn a_payment_is_applied_when_its_success_has_arrived() {
     pay(3, money(10_500));
     check(&bench);
 }
+
+#[test]
+fn a_guest_who_owes_a_fee_is_sold_no_rate_with_better_terms() {
+    let (bench, ann) = (open(), user("ann"));
+    let stay = nights(DAY, 2);
+    let mut for_new_booking = offers(&bench, stay, 1, 1).unwrap();
+    let saver = hold(&bench, &ann, for_new_booking.remove(1).quote).unwrap();
+    pay(&bench, &saver, 1);
+    let plans = |caller: &Principal| -> Vec<String> {
+        let offered = (0..).map_while(|at| offer(&bench, caller, &saver, stay, 1, at).ok());
+        offered.map(|quote| quote.plan_name).collect()
+    };
+    assert_eq!(plans(&ann), ["Saver", "Saver"]);
+    assert_eq!(plans(&administrator()), ["Flexible", "Saver", "Flexible", "Saver"]);
+    let flexible = for_new_booking.remove(0).quote;
+    let refused = change_to(&bench, &ann, &saver, flexible.clone(), None).map(drop).unwrap_err();
+    assert_eq!(format!("{refused:?}"), "TermsAreFixed");
+    let by_hotel = change_to(&bench, &administrator(), &saver, flexible.clone(), None).unwrap();
+    assert_eq!(by_hotel.reservation.policy(), flexible.policy);
+}

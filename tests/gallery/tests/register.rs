@@ -1,6 +1,6 @@
 //! The guest register: online check-in, the desk's form and sheets, and the list of a period.
 
-use contracts::reservations::{CheckIn, GetManagedHotel, Precondition, PutHotel};
+use contracts::reservations::{CheckIn, GetManagedHotel, Precondition, PutHotel, Status};
 use gallery::STAFF_EMAIL;
 use poem::http::StatusCode;
 
@@ -81,4 +81,30 @@ async fn a_guest_and_the_desk_register_the_rooms_of_a_party() {
     let before = format!("{desk}/register?from=2020-01-01&to=2020-01-31");
     assert!(open(&mut clerk, &before).await.has("Nobody is registered"));
     assert!(open(&mut clerk, &format!("{desk}/hotel/register")).await.has("Months to keep entries"));
+}
+
+#[tokio::test]
+async fn a_registration_of_some_guests_says_how_many_are_missing() {
+    let site = Site::start().await;
+    let id = site.book(Status::Confirmed).await;
+    let (mut guest, check_in) = (site.browser(), format!("/bookings/{id}/check-in"));
+    let page = open(&mut guest, &format!("{check_in}?key={}", site.tag(id).await)).await;
+    let saved = enter(&mut guest, &check_in, &page, "IE", "PA7654321").await;
+    // With the message, and without it.
+    for _ in 0..2 {
+        let page = guest.follow(&saved).await;
+        assert!(page.has("1 of 2 guests") && !page.has("The hotel has your details"), "{}", page.body);
+    }
+}
+
+#[tokio::test]
+async fn a_registration_after_check_in_says_that_it_was_not_saved() {
+    let site = Site::start().await;
+    let id = site.book_party().await.id;
+    let (mut guest, check_in) = (site.browser(), format!("/bookings/{id}/check-in"));
+    let page = open(&mut guest, &format!("{check_in}?key={}", site.tag(id).await)).await;
+    site.as_administrator(CheckIn { stay: Some(1), ..CheckIn::all(id) }).await;
+    let late = enter(&mut guest, &check_in, &page, "IE", "PA7654321").await;
+    let page = guest.follow(&late).await;
+    assert!(page.has("Your entries have not been saved"), "{}", page.body);
 }
