@@ -23,6 +23,7 @@
 //! cancellation { text, open?: bool, by? }                 text: the policy or what happened, in words, in the hotel's time; open:
 //!                                                         whether the guest can still cancel; by: who cancelled: "guest", "hotel",
 //!                                                         "partner", or empty
+//! cancellation.settlement?                                fees, payments and refunds in words; part of text once the booking is over
 //! time_zone    IANA name of the hotel's zone
 //! test         bool: the sandbox bank; a banner says so
 //! issued_at    instant

@@ -359,7 +359,7 @@ async fn a_paid_booking_is_mailed_rendered_and_cancelled() {
     );
     assert_eq!(
         data["cancellation"]["text"],
-        "This booking was cancelled by the booking partner on Monday, 23 November 2026, 13:00 CET. There is no cancellation fee. A refund of €210.00 to the original payment method is in progress."
+        "This booking was cancelled by the booking partner on Monday, 23 November 2026, 13:00 CET. There is no cancellation fee. €210.00 has been paid. A refund of €210.00 to the original payment method is in progress."
     );
     assert_eq!(api.services.violations(), [] as [String; 0]);
 }

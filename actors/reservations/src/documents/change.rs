@@ -2,10 +2,9 @@
 
 use contracts::reservations::{Reservation, StayChange};
 use domain::Money;
-use guest_texts::{Locale, text};
+use guest_texts::{Dues, Locale, text};
 use serde_json::{Value, json};
 
-use super::dues::Dues;
 use super::rooms::{self, Reader};
 
 /// The cost of a change, and the room if it cancels one. The amount due at the hotel includes the taxes that are paid there.
@@ -38,8 +37,7 @@ fn sentences(
     if change.payable > 0 {
         sentences.push(text!(locale, "change-paid", amount = amount(change.payable)));
     } else if change.refund > 0 {
-        sentences.push(text!(locale, "cancelled-refund", amount = amount(change.refund)));
-        sentences.extend(super::cancellation_text::refund_date(locale, reservation));
+        sentences.push(guest_texts::settlement(locale, reservation, reservation.updated_at));
     } else if due == 0 {
         sentences.push(text!(locale, "change-nothing"));
     }

@@ -13,12 +13,11 @@ use contracts::reservations::{
 };
 use domain::{Currency, Hotel, HotelId, ReservationId};
 use group::{Call, Client, Failure, Unavailable};
-use guest_texts::GuestFile;
+use guest_texts::{Dues, GuestFile};
 use protocol::Timestamp;
 use serde_json::{Value, json};
 
 use self::booking_links::BookingLinks;
-use self::dues::Dues;
 use self::rooms::Reader;
 
 /// The link to put in a reservation's documents: the secret link if the reader has the guest's rights, and
@@ -158,7 +157,8 @@ pub(crate) fn data_for(
     let ages: Vec<_> = quote.children.iter().map(u8::to_string).collect();
     // Earlier refunds were announced in earlier mails.
     let ordered = if let State::Cancelled { refund, .. } = reservation.state { refund } else { 0 };
-    let payments = dues::company_row(locale, reservation).into_iter().chain(dues.rows(locale, reservation));
+    let payments =
+        dues::company_row(locale, reservation).into_iter().chain(dues::rows(&dues, locale, reservation));
     json!({
         "language": locale.tag(), "public_url": links.root(),
         "hotel": {
@@ -201,7 +201,7 @@ pub(crate) fn data_for(
         "refund": (ordered > 0).then(|| money(ordered)),
         "cancellation": {
             "text": cancellation_text::text(locale, reservation, hotel, now),
-            "settlement": cancellation_text::settlement(locale, reservation, now),
+            "settlement": guest_texts::settlement(locale, reservation, now),
             "open": reservation.guest_can_cancel_at(now),
             "by": reservation.cancelled_by().map_or("", CancelledBy::as_str),
         },

@@ -6,7 +6,6 @@ pub(super) const TEMPLATES: &[(&str, &str)] = &[
     ("cancelled.html", include_str!("../../templates/cancelled.html")),
     ("cancelled.txt", include_str!("../../templates/cancelled.txt")),
     ("cancelled_by.txt", include_str!("../../templates/cancelled_by.txt")),
-    ("cancelled_money.txt", include_str!("../../templates/cancelled_money.txt")),
     ("changed.html", include_str!("../../templates/changed.html")),
     ("changed.txt", include_str!("../../templates/changed.txt")),
     ("code.html", include_str!("../../templates/code.html")),
@@ -79,7 +78,7 @@ mod tests {
                 "lines": [], "taxes": [], "total": {"amount": 21000, "currency": "EUR"},
                 "penalty": {"amount": penalty, "currency": "EUR"},
                 "refund": refund.map(|amount| json!({"amount": amount, "currency": "EUR", "status": "pending"})),
-                "cancellation": {"text": "You can cancel free of charge until then.", "open": by.is_empty(), "by": by, "settlement": ""},
+                "cancellation": {"text": "You can cancel free of charge until then.", "open": by.is_empty(), "by": by, "settlement": "The fee, the payment and the refund."},
                 "change": {
                     "paid": {"amount": 0, "currency": "EUR"}, "refund": {"amount": refund.unwrap_or(0), "currency": "EUR"},
                     "penalty": {"amount": penalty, "currency": "EUR"}, "due_at_hotel": {"amount": 0, "currency": "EUR"},

@@ -11,20 +11,24 @@
 
 mod brand;
 mod deposit;
+mod dues;
 mod files;
 mod folio;
 mod format;
 pub mod issued;
 mod mails;
+mod settlement;
 mod taxes;
 mod texts;
 
 pub use brand::{brand, with_brand};
 pub use deposit::{deposit_rows, transfer_rows};
+pub use dues::Dues;
 pub use files::GuestFile;
 pub use folio::{FolioRow, extra_text, folio_rows, folio_text};
 pub use format::{amount, instant};
 pub use language::{Locale, Value};
 pub use mails::{MailParts, MailTemplates};
+pub use settlement::settlement;
 pub use taxes::{is_vat_id, tax_data, tax_label, tax_name};
 pub use texts::{guest_name, hotel_locale, locale, meals, message, messages};

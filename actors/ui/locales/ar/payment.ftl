@@ -53,7 +53,6 @@ balance-many-cards = لم يُخصم أي مبلغ. يُرجى المحاولة 
 cancel-fee = رسوم الإلغاء
 cancel-charges-card = سيُخصم { $amount } من بطاقتك ({ $card }).
 cancel-sends-link = سنرسل إليك رابطًا لدفع { $amount }.
-cancelled-fee = تبلغ رسوم الإلغاء { $fee }.
 change-rule-later = يمكنك اختيار تواريخ أو غرف أخرى أو عرض آخر. يوضح كل عرض المبالغ ومواعيد دفعها.
 change-rule-staff-later = أنت تغيّر الحجز باسم الفندق. يوضح كل عرض ما يدفعه النزيل وموعده.
 event-card-saved = حُفظت البطاقة

@@ -24,23 +24,13 @@ booking-thanks = Vielen Dank für Ihren Aufenthalt
 booking-left-early = Sie sind vorzeitig abgereist, am { $date }. Wir freuen uns, Sie wieder in { $city } zu begrüßen.
 booking-hold-expired = Die Reservierung ist abgelaufen
 booking-hold-expired-text = Das Zimmer wurde nicht rechtzeitig bezahlt und ist wieder frei. Falls Ihre Zahlung noch eintrifft, bestätigen wir die Buchung, sofern das Zimmer verfügbar ist; andernfalls erstatten wir sie in voller Höhe.
-booking-paid-late = Ihre Zahlung ist nach Ablauf der Reservierung eingegangen, als das Zimmer nicht mehr verfügbar war. Wir erstatten den vollen Betrag auf Ihre Karte.
+booking-paid-late = Ihre Zahlung ist nach Ablauf der Reservierung eingegangen, als das Zimmer nicht mehr verfügbar war.
 booking-is-cancelled = Diese Buchung ist storniert
 booking-missed = Sie sind nicht angereist
 booking-missed-text = Das Hotel hat diese Buchung als Nichtanreise vermerkt. Falls das nicht stimmt, wenden Sie sich bitte an das Hotel.
 
 cancelled-by-hotel = Das Hotel hat diese Buchung storniert.
 cancelled-by-partner = Der Partner, bei dem Sie gebucht haben, hat diese Buchung storniert.
-cancelled-not-charged = Es wurde nichts abgebucht.
-cancelled-refunded = Der volle Betrag wird erstattet.
-cancelled-kept-by-hotel = Es behält { $kept } ein. Falls das nicht so vereinbart war, wenden Sie sich bitte an das Hotel.
-cancelled-kept = Das Hotel behält { $kept } ein, gemäß den Stornobedingungen Ihrer Rate.
-
-refund-at-day-end = Eine Erstattung von { $amount } wird am Tagesende veranlasst.
-refund-pending = Eine Erstattung von { $amount } auf Ihre Karte ist unterwegs.
-refund-done = { $amount } wurden erstattet. Bis Ihre Bank eine Erstattung auf eine Karte anzeigt, kann es bis zu zehn Tage dauern.
-refund-failed = Ihre Bank konnte die Erstattung von { $amount } nicht gutschreiben. Das Hotel wird sich deshalb bei Ihnen melden.
-refund-owed = Das Hotel schuldet Ihnen eine Erstattung von { $amount } und meldet sich deswegen bei Ihnen.
 
 booking-for = Gebucht für { $guest }
 booking-requests = Besondere Wünsche:

@@ -53,7 +53,6 @@ balance-many-cards = Es wurde nichts abgebucht. Bitte versuchen Sie es später n
 cancel-fee = Stornogebühr
 cancel-charges-card = { $amount } wird von Ihrer Karte ({ $card }) abgebucht.
 cancel-sends-link = Wir senden Ihnen einen Link, um { $amount } zu bezahlen.
-cancelled-fee = Die Stornogebühr beträgt { $fee }.
 change-rule-later = Sie können andere Tage, Zimmer oder eine andere Rate wählen. Bei jedem Angebot steht, wann Sie wie viel zahlen.
 change-rule-staff-later = Sie ändern die Buchung für das Hotel. Bei jedem Angebot steht, wann der Gast wie viel zahlt.
 event-card-saved = Karte hinterlegt

@@ -24,24 +24,13 @@ booking-thanks = Thank you for staying with us
 booking-left-early = You checked out early, on { $date }. We hope to see you in { $city } again.
 booking-hold-expired = The hold has expired
 booking-hold-expired-text = The room was not paid for in time and has been released. If your payment arrives late, we will confirm the booking if the room is still available, or refund you in full.
-booking-paid-late = Your payment arrived after the hold had expired, and the room was no longer available. We will refund the full amount to your card.
+booking-paid-late = Your payment arrived after the hold had expired, and the room was no longer available.
 booking-is-cancelled = This booking is cancelled
 booking-missed = You did not check in
 booking-missed-text = The hotel has recorded this booking as a no-show. If this is not correct, please contact the hotel.
 
-# Who cancelled, and what the hotel keeps: one sentence each.
 cancelled-by-hotel = The hotel cancelled this booking.
 cancelled-by-partner = The partner you booked with cancelled this booking.
-cancelled-not-charged = Nothing was charged.
-cancelled-refunded = You get a full refund.
-cancelled-kept-by-hotel = The cancellation fee is { $kept }. If this is not what you agreed, please contact the hotel.
-cancelled-kept = The hotel keeps { $kept } under your rate’s cancellation policy.
-
-refund-at-day-end = A refund of { $amount } will be issued at the end of the day.
-refund-pending = A refund of { $amount } to your card is on its way.
-refund-done = { $amount } has been refunded. A refund to a card can take up to ten days to appear on your statement.
-refund-failed = Your bank could not credit the refund of { $amount }. The hotel will contact you about it.
-refund-owed = The hotel owes you a refund of { $amount }, and will contact you about it.
 
 booking-for = booked for { $guest }
 booking-requests = Special requests:

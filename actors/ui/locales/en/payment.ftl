@@ -54,7 +54,6 @@ balance-many-cards = Nothing was charged. Please try again later, or contact the
 cancel-fee = Cancellation fee
 cancel-charges-card = { $amount } will be charged to your card ({ $card }).
 cancel-sends-link = We will email you a link to pay { $amount }.
-cancelled-fee = The cancellation fee is { $fee }.
 change-rule-later = You can choose other dates, rooms or another rate. Each offer shows when you pay how much.
 change-rule-staff-later = You are changing the booking on behalf of the hotel. Each offer shows when the guest pays how much.
 event-card-saved = Card saved

@@ -24,23 +24,13 @@ booking-thanks = Gracias por su estancia
 booking-left-early = Se marchó antes de lo previsto, el { $date }. Esperamos volver a verle en { $city }.
 booking-hold-expired = El plazo de pago ha vencido
 booking-hold-expired-text = La habitación no se pagó a tiempo y ha quedado libre. Si su pago llega todavía, confirmaremos la reserva siempre que la habitación esté disponible; si no, se lo devolveremos íntegro.
-booking-paid-late = Su pago llegó después del plazo, cuando la habitación ya no estaba disponible. Le devolvemos el importe completo a su tarjeta.
+booking-paid-late = Su pago llegó después del plazo, cuando la habitación ya no estaba disponible.
 booking-is-cancelled = Esta reserva está cancelada
 booking-missed = No se presentó
 booking-missed-text = El hotel ha registrado que no se presentó. Si no es correcto, póngase en contacto con el hotel.
 
 cancelled-by-hotel = El hotel canceló esta reserva.
 cancelled-by-partner = La agencia con la que reservó canceló esta reserva.
-cancelled-not-charged = No se ha cobrado nada.
-cancelled-refunded = Se le devuelve el importe completo.
-cancelled-kept-by-hotel = Retiene { $kept }. Si no es lo acordado, póngase en contacto con el hotel.
-cancelled-kept = El hotel retiene { $kept }, según las condiciones de cancelación de su tarifa.
-
-refund-at-day-end = Al final del día se emitirá una devolución de { $amount }.
-refund-pending = Hay una devolución de { $amount } en camino a su tarjeta.
-refund-done = Se han devuelto { $amount }. Su banco puede tardar hasta diez días en mostrar una devolución a una tarjeta.
-refund-failed = Su banco no pudo abonar la devolución de { $amount }. El hotel se pondrá en contacto con usted.
-refund-owed = El hotel le debe un reembolso de { $amount } y se pondrá en contacto con usted.
 
 booking-for = a nombre de { $guest }
 booking-requests = Peticiones especiales:

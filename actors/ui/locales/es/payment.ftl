@@ -53,7 +53,6 @@ balance-many-cards = No se ha cobrado nada. Inténtelo más tarde o póngase en 
 cancel-fee = Gastos de cancelación
 cancel-charges-card = Se cargará { $amount } en su tarjeta ({ $card }).
 cancel-sends-link = Le enviaremos un enlace para pagar { $amount }.
-cancelled-fee = Los gastos de cancelación son de { $fee }.
 change-rule-later = Puede elegir otras fechas, habitaciones u otra tarifa. Cada oferta indica cuánto paga y cuándo.
 change-rule-staff-later = Está modificando la reserva en nombre del hotel. Cada oferta indica cuánto paga el huésped y cuándo.
 event-card-saved = Tarjeta guardada

@@ -24,23 +24,13 @@ booking-thanks = Merci de votre séjour
 booking-left-early = Vous êtes parti plus tôt que prévu, le { $date }. { $city } : au plaisir de vous y accueillir à nouveau.
 booking-hold-expired = Le délai de paiement est écoulé
 booking-hold-expired-text = La chambre n’a pas été payée à temps et a été libérée. Si votre paiement arrive encore, nous confirmons la réservation à condition que la chambre soit libre ; sinon nous le remboursons intégralement.
-booking-paid-late = Votre paiement est arrivé après le délai, alors que la chambre n’était plus disponible. Nous remboursons la totalité du montant sur votre carte.
+booking-paid-late = Votre paiement est arrivé après le délai, alors que la chambre n’était plus disponible.
 booking-is-cancelled = Cette réservation est annulée
 booking-missed = Vous ne vous êtes pas présenté
 booking-missed-text = L’hôtel a enregistré une non-présentation. Si c’est une erreur, contactez l’hôtel.
 
 cancelled-by-hotel = L’hôtel a annulé cette réservation.
 cancelled-by-partner = Le partenaire auprès duquel vous avez réservé a annulé cette réservation.
-cancelled-not-charged = Rien n’a été débité.
-cancelled-refunded = La totalité du montant est remboursée.
-cancelled-kept-by-hotel = Il retient { $kept }. Si ce n’est pas ce qui était convenu, contactez l’hôtel.
-cancelled-kept = L’hôtel retient { $kept }, conformément aux conditions d’annulation de votre tarif.
-
-refund-at-day-end = Un remboursement de { $amount } sera émis en fin de journée.
-refund-pending = Un remboursement de { $amount } sur votre carte est en cours.
-refund-done = { $amount } ont été remboursés. Votre banque peut mettre jusqu’à dix jours à afficher un remboursement sur une carte.
-refund-failed = Votre banque n’a pas pu créditer le remboursement de { $amount }. L’hôtel vous contactera à ce sujet.
-refund-owed = L’hôtel vous doit un remboursement de { $amount } et vous contactera à ce sujet.
 
 booking-for = au nom de { $guest }
 booking-requests = Demandes particulières :

@@ -53,7 +53,6 @@ balance-many-cards = Rien n’a été débité. Réessayez plus tard ou contacte
 cancel-fee = Frais d’annulation
 cancel-charges-card = Votre carte ({ $card }) sera débitée de { $amount }.
 cancel-sends-link = Nous vous enverrons un lien pour payer { $amount }.
-cancelled-fee = Les frais d’annulation sont de { $fee }.
 change-rule-later = Vous pouvez choisir d’autres dates, chambres ou un autre tarif. Chaque offre indique combien vous payez et quand.
 change-rule-staff-later = Vous modifiez la réservation pour l’hôtel. Chaque offre indique combien le client paie et quand.
 event-card-saved = Carte enregistrée

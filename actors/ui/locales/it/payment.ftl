@@ -53,7 +53,6 @@ balance-many-cards = Non è stato addebitato nulla. Riprovi più tardi o contatt
 cancel-fee = Penale di cancellazione
 cancel-charges-card = L’importo di { $amount } sarà addebitato sulla sua carta ({ $card }).
 cancel-sends-link = Le invieremo per e-mail un link per pagare { $amount }.
-cancelled-fee = La penale di cancellazione è di { $fee }.
 change-rule-later = Può scegliere altre date, altre camere o un’altra tariffa. Ogni offerta indica quanto e quando si paga.
 change-rule-staff-later = Sta modificando la prenotazione per conto dell’hotel. Ogni offerta indica quanto e quando paga l’ospite.
 event-card-saved = Carta salvata

@@ -24,23 +24,13 @@ booking-thanks = ご宿泊ありがとうございました
 booking-left-early = { $date }に予定より早くチェックアウトされました。{ $city }でまたお会いできる日をお待ちしております。
 booking-hold-expired = お支払い期限が過ぎました
 booking-hold-expired-text = 期限内にお支払いがなかったため、客室の確保を解除しました。お支払いが後から届いた場合、空室があれば予約を確定し、なければ全額を返金します。
-booking-paid-late = 期限後にお支払いが届きましたが、すでに空室がありませんでした。全額をカードに返金します。
+booking-paid-late = 期限後にお支払いが届きましたが、すでに空室がありませんでした。
 booking-is-cancelled = この予約はキャンセルされています
 booking-missed = ご利用がありませんでした
 booking-missed-text = ホテルの記録では、ご到着がなかったことになっています。誤りの場合は、ホテルへお問い合わせください。
 
 cancelled-by-hotel = ホテルがこの予約をキャンセルしました。
 cancelled-by-partner = ご予約の代理店がこの予約をキャンセルしました。
-cancelled-not-charged = 請求は発生していません。
-cancelled-refunded = 全額を返金します。
-cancelled-kept-by-hotel = キャンセル料は{ $kept }です。お心当たりがない場合は、ホテルへお問い合わせください。
-cancelled-kept = ご利用プランのキャンセル規定により、キャンセル料は{ $kept }です。
-
-refund-at-day-end = { $amount }の返金は、本日の終わりに手続きいたします。
-refund-pending = カードへの{ $amount }の返金を手続き中です。
-refund-done = { $amount }を返金しました。カードへの返金は、明細に反映されるまで最大10日ほどかかることがあります。
-refund-failed = { $amount }の返金を完了できませんでした。ホテルからご連絡いたします。
-refund-owed = ホテルから{ $amount }を返金いたします。ホテルよりご連絡します。
 
 booking-for = ご予約名：{ $guest }
 booking-requests = ご要望：

@@ -53,7 +53,6 @@ balance-many-cards = 請求は発生していません。時間をおいて再�
 cancel-fee = キャンセル料
 cancel-charges-card = { $amount }をカード（{ $card }）に請求します。
 cancel-sends-link = { $amount }のお支払い用リンクをメールでお送りします。
-cancelled-fee = キャンセル料は{ $fee }です。
 change-rule-later = 日程、客室、プランを変更できます。お支払いの時期と金額は各プランに表示されます。
 change-rule-staff-later = ホテルとして予約を変更します。お客様のお支払いの時期と金額は各プランに表示されます。
 event-card-saved = カードを登録

@@ -53,7 +53,6 @@ balance-many-cards = Er is niets afgeschreven. Probeer het later opnieuw of neem
 cancel-fee = Annuleringskosten
 cancel-charges-card = { $amount } wordt van uw kaart ({ $card }) afgeschreven.
 cancel-sends-link = We mailen u een link om { $amount } te betalen.
-cancelled-fee = De annuleringskosten bedragen { $fee }.
 change-rule-later = U kunt andere data, andere kamers of een ander tarief kiezen. Bij elk aanbod staat wanneer u hoeveel betaalt.
 change-rule-staff-later = U wijzigt de boeking namens het hotel. Bij elk aanbod staat wanneer de gast hoeveel betaalt.
 event-card-saved = Kaart opgeslagen

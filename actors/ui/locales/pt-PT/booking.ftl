@@ -24,23 +24,13 @@ booking-thanks = Obrigado por ter ficado connosco
 booking-left-early = Fez o check-out mais cedo, em { $date }. Esperamos voltar a contar consigo em { $city }.
 booking-hold-expired = A pré-reserva expirou
 booking-hold-expired-text = O quarto não foi pago a tempo e foi libertado. Se o seu pagamento chegar mais tarde, confirmamos a reserva caso o quarto ainda esteja disponível, ou reembolsamos a totalidade.
-booking-paid-late = O seu pagamento chegou depois de a pré-reserva ter expirado, e o quarto já não estava disponível. Vamos reembolsar a totalidade para o seu cartão.
+booking-paid-late = O seu pagamento chegou depois de a pré-reserva ter expirado, e o quarto já não estava disponível.
 booking-is-cancelled = Esta reserva foi cancelada
 booking-missed = Não fez o check-in
 booking-missed-text = O hotel registou esta reserva como não comparência. Se não estiver correto, contacte o hotel.
 
 cancelled-by-hotel = O hotel cancelou esta reserva.
 cancelled-by-partner = O parceiro através do qual reservou cancelou esta reserva.
-cancelled-not-charged = Nada foi cobrado.
-cancelled-refunded = Recebe o reembolso total.
-cancelled-kept-by-hotel = A taxa de cancelamento é de { $kept }. Se não foi o que ficou acordado, contacte o hotel.
-cancelled-kept = O hotel retém { $kept }, de acordo com a política de cancelamento da sua tarifa.
-
-refund-at-day-end = Será feito um reembolso de { $amount } no final do dia.
-refund-pending = Está a caminho um reembolso de { $amount } para o seu cartão.
-refund-done = Foi reembolsado o valor de { $amount }. Um reembolso para um cartão pode demorar até dez dias a aparecer no extrato.
-refund-failed = O seu banco não conseguiu creditar o reembolso de { $amount }. O hotel entrará em contacto consigo.
-refund-owed = O hotel deve-lhe um reembolso de { $amount } e entrará em contacto consigo.
 
 booking-for = reservado para { $guest }
 booking-requests = Pedidos especiais:

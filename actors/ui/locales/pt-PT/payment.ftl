@@ -53,7 +53,6 @@ balance-many-cards = Nada foi cobrado. Tente mais tarde ou contacte o hotel.
 cancel-fee = Taxa de cancelamento
 cancel-charges-card = O valor de { $amount } será cobrado no seu cartão ({ $card }).
 cancel-sends-link = Vamos enviar-lhe por e-mail um link para pagar { $amount }.
-cancelled-fee = A taxa de cancelamento é de { $fee }.
 change-rule-later = Pode escolher outras datas, outros quartos ou outra tarifa. Cada oferta indica quanto paga e quando.
 change-rule-staff-later = Está a alterar a reserva em nome do hotel. Cada oferta indica quanto o hóspede paga e quando.
 event-card-saved = Cartão guardado

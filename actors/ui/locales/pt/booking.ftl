@@ -24,23 +24,13 @@ booking-thanks = Obrigado pela sua estadia
 booking-left-early = Você saiu antes do previsto, em { $date }. { $city }: esperamos receber você de novo.
 booking-hold-expired = O prazo de pagamento terminou
 booking-hold-expired-text = O quarto não foi pago a tempo e foi liberado. Se o seu pagamento ainda chegar, confirmamos a reserva se o quarto estiver livre; caso contrário, devolvemos o valor total.
-booking-paid-late = Seu pagamento chegou depois do prazo, quando o quarto não estava mais disponível. Devolvemos o valor total ao seu cartão.
+booking-paid-late = Seu pagamento chegou depois do prazo, quando o quarto não estava mais disponível.
 booking-is-cancelled = Esta reserva está cancelada
 booking-missed = Você não compareceu
 booking-missed-text = O hotel registrou que você não compareceu. Se isso não estiver correto, fale com o hotel.
 
 cancelled-by-hotel = O hotel cancelou esta reserva.
 cancelled-by-partner = O parceiro com quem você reservou cancelou esta reserva.
-cancelled-not-charged = Nada foi cobrado.
-cancelled-refunded = O valor total é devolvido.
-cancelled-kept-by-hotel = Ele retém { $kept }. Se não foi isso o combinado, fale com o hotel.
-cancelled-kept = O hotel retém { $kept }, conforme a política de cancelamento da sua tarifa.
-
-refund-at-day-end = Um reembolso de { $amount } será emitido no fim do dia.
-refund-pending = Um reembolso de { $amount } está a caminho do seu cartão.
-refund-done = { $amount } foram devolvidos. Seu banco pode levar até dez dias para mostrar um reembolso no cartão.
-refund-failed = Seu banco não conseguiu creditar o reembolso de { $amount }. O hotel vai entrar em contato com você.
-refund-owed = O hotel deve a você um reembolso de { $amount } e vai entrar em contato.
 
 booking-for = em nome de { $guest }
 booking-requests = Pedidos especiais:

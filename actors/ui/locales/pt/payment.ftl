@@ -53,7 +53,6 @@ balance-many-cards = Nada foi cobrado. Tente mais tarde ou fale com o hotel.
 cancel-fee = Taxa de cancelamento
 cancel-charges-card = Será cobrado { $amount } no seu cartão ({ $card }).
 cancel-sends-link = Enviaremos um link para você pagar { $amount }.
-cancelled-fee = A taxa de cancelamento é de { $fee }.
 change-rule-later = Você pode escolher outras datas, quartos ou outra tarifa. Cada oferta mostra quanto e quando você paga.
 change-rule-staff-later = Você está alterando a reserva em nome do hotel. Cada oferta mostra quanto e quando o hóspede paga.
 event-card-saved = Cartão salvo

@@ -60,9 +60,8 @@ fn is_charging(booking: &Reservation) -> bool {
 
 /// Whether the guest has to pay now: after a request, or a fee that no saved card pays.
 fn is_asked_for(booking: &Reservation) -> bool {
-    let has_ended = matches!(booking.status(), Status::Cancelled | Status::NoShow);
     payable(booking).is_some()
-        && (booking.payment_request().is_some() || (has_ended && booking.dues.card.is_none()))
+        && (booking.payment_request().is_some() || (booking.is_called_off() && booking.dues.card.is_none()))
 }
 
 /// Why the guest is asked to pay.

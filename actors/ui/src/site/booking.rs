@@ -1,7 +1,7 @@
 //! A booking: its number, price and terms, next steps, and the cancellation deadline.
 
 use contracts::payments::{ListReservationPayments, Payment, PaymentStatus};
-use contracts::reservations::{Booker, BookingNumber, Payer, RefundStatus, Reservation, Status};
+use contracts::reservations::{Booker, BookingNumber, Payer, Reservation, Status};
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -27,7 +27,8 @@ struct BookingPage<'a> {
     dial: Option<String>,
     invoice: Option<String>,
     hold: Option<Countdown>,
-    refund: String,
+    settlement: String,
+    is_called_off: bool,
     /// Whether the page lists the steps until the arrival.
     is_ahead: bool,
     hotel_phone: Option<&'a str>,
@@ -106,7 +107,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         dial: booking.booker.guest.phone.as_deref().map(format::dialled),
         invoice: booking.booker.details.invoice.as_ref().map(prose::invoice_text),
         hold: countdown::of_booking(&context, booking, "hold-room-expired"),
-        refund: refund(locale, booking),
+        settlement: guest_texts::settlement(locale, booking, now),
+        is_called_off: booking.is_called_off(),
         is_ahead: !is_staff && booking.status() == Status::Confirmed && !is_over(&context, booking, &hotel),
         hotel_phone: hotel.profile.phone.as_deref(),
         timeline: timeline::view(locale, booking),
@@ -145,21 +147,6 @@ pub(super) fn status_label(reservation: &Reservation) -> StatusLabel {
         Status::NoShow => ("booking-no-show", "bad"),
     };
     StatusLabel { key, pill }
-}
-
-fn refund(locale: Locale, reservation: &Reservation) -> String {
-    let own = reservation.without_paying_guests();
-    let deferred = own.deferred_refund();
-    let refunds = own.refunds().map(|refund| match refund.status {
-        RefundStatus::Pending => ("refund-pending", refund.amount - deferred),
-        RefundStatus::Succeeded => ("refund-done", refund.amount),
-        RefundStatus::DueAtHotel => ("refund-owed", refund.amount),
-        RefundStatus::Failed => ("refund-failed", refund.amount),
-    });
-    let refunds = refunds.chain([("refund-at-day-end", deferred)]).filter(|(_, sum)| *sum > 0);
-    let sentences =
-        refunds.map(|(key, sum)| text!(locale, key, amount = format::amount(locale, sum, own.currency)));
-    locale.language.join_sentences(&sentences.collect::<Vec<_>>())
 }
 
 /// The payments, the oldest first. The page is shown without them while `payments` is unavailable.

@@ -135,7 +135,11 @@ fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) ->
             ("heed", "clock", text!(locale, "booking-hold-expired"), text!(locale, key), search())
         }
         (Status::Cancelled, _) => {
-            let text = cancelled_text(locale, reservation);
+            let text = match reservation.cancelled_by() {
+                Some(CancelledBy::Hotel) => text!(locale, "cancelled-by-hotel"),
+                Some(CancelledBy::Partner) => text!(locale, "cancelled-by-partner"),
+                Some(CancelledBy::Guest) | None => String::new(),
+            };
             ("bad", "cross", text!(locale, "booking-is-cancelled"), text, search())
         }
         (Status::NoShow, _) => {
@@ -190,29 +194,4 @@ fn staff_state(locale: Locale, reservation: &Reservation) -> State {
     let href = format!("/desk/{}/bookings/{}", reservation.hotel, reservation.id);
     let primary = Some(NextStep { href, label: text!(locale, "staff-desk") });
     State { tone, icon, title, text: text!(locale, key), primary }
-}
-
-/// Who cancelled, and the fee that the hotel keeps.
-fn cancelled_text(locale: Locale, reservation: &Reservation) -> String {
-    let by_hotel = reservation.cancelled_by() == Some(CancelledBy::Hotel);
-    let who = match reservation.cancelled_by() {
-        Some(CancelledBy::Hotel) => Some(text!(locale, "cancelled-by-hotel")),
-        Some(CancelledBy::Partner) => Some(text!(locale, "cancelled-by-partner")),
-        Some(CancelledBy::Guest) | None => None,
-    };
-    let kept = || format::amount(locale, reservation.paid(), reservation.currency);
-    let fee = reservation.booker_totals().charges;
-    let what = if reservation.is_on_credit() && fee > 0 {
-        let fee = format::amount(locale, fee, reservation.currency);
-        text!(locale, "cancelled-fee", fee = fee)
-    } else if reservation.first_payment().is_none() {
-        text!(locale, "cancelled-not-charged")
-    } else if reservation.paid() == 0 {
-        text!(locale, "cancelled-refunded")
-    } else if by_hotel {
-        text!(locale, "cancelled-kept-by-hotel", kept = kept())
-    } else {
-        text!(locale, "cancelled-kept", kept = kept())
-    };
-    who.into_iter().chain([what]).collect::<Vec<_>>().join(" ")
 }

@@ -286,6 +286,11 @@ impl Reservation {
         }
     }
 
+    /// Whether it is cancelled or a no-show.
+    pub fn is_called_off(&self) -> bool {
+        matches!(self.status(), Status::Cancelled | Status::NoShow)
+    }
+
     /// When it was cancelled, unless it has been reinstated since.
     pub fn cancelled_at(&self) -> Option<Timestamp> {
         self.time_of(TimelineEvent::Cancelled).filter(|_| self.status() == Status::Cancelled)

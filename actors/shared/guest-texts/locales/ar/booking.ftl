@@ -17,7 +17,6 @@ reinstated-title = تأكدت إقامتك في { $hotel } من جديد
 cancelled-text = ألغينا حجزك بناءً على طلبك.
 cancelled-by-hotel-text = نأسف لإبلاغك بأننا اضطررنا إلى إلغاء حجزك.
 cancelled-by-partner-text = ألغى حجزَك الشريكُ الذي حجزت عن طريقه.
-cancelled-refund = سنعيد إليك { $amount }.
 
 change-paid = دفعت الفرق البالغ { $amount }.
 change-nothing = لا يوجد مبلغ إضافي للدفع.
@@ -48,10 +47,14 @@ was-cancelled-by-partner = ألغى شريك الحجز هذا الحجز في {
 was-no-show = سجّل الفندق أن النزيل لم يحضر.
 fee-none = لا توجد رسوم إلغاء.
 fee-kept = رسوم الإلغاء هي { $amount }.
+fee-no-show = رسوم عدم الحضور هي { $amount }.
+other-charges = رسوم أخرى
+labelled-sum = { $label }: { $amount }.
+nothing-charged = لم يُخصم أي مبلغ.
 refund-pending = جارٍ استرداد { $amount } إلى وسيلة الدفع المستخدمة.
-refund-done = أُعيد إليك { $amount }.
-refund-failed = لم يكتمل بعد استرداد { $amount }.
-refund-owed = على الفندق أن يعيد إليك { $amount }، وسيتواصل معك بهذا الشأن.
+refund-done = أُعيد مبلغ { $amount }. قد يستغرق ظهور المبلغ المُعاد إلى البطاقة حتى عشرة أيام.
+refund-failed = تعذّر رد مبلغ { $amount }، وما زال الفندق مدينًا به.
+refund-owed = على الفندق رد مبلغ { $amount }، وسيتولى ترتيب دفعه.
 
 confirmation = تأكيد الحجز
 confirmation-cancelled = حجز ملغى

@@ -17,7 +17,6 @@ reinstated-title = Ihr Aufenthalt ist wieder bestätigt: { $hotel }
 cancelled-text = Wir haben Ihre Buchung wie gewünscht storniert.
 cancelled-by-hotel-text = Leider mussten wir Ihre Buchung stornieren. Wir bitten um Entschuldigung.
 cancelled-by-partner-text = Ihre Buchung wurde von dem Partner storniert, bei dem Sie gebucht haben.
-cancelled-refund = Wir erstatten Ihnen { $amount }.
 
 change-paid = Den Unterschied von { $amount } haben Sie bezahlt.
 change-nothing = Es ist nichts weiter zu zahlen.
@@ -48,10 +47,14 @@ was-cancelled-by-partner = Diese Buchung wurde vom Buchungspartner storniert: { 
 was-no-show = Das Hotel hat vermerkt, dass der Gast nicht angereist ist.
 fee-none = Es fällt keine Stornogebühr an.
 fee-kept = Die Stornogebühr beträgt { $amount }.
+fee-no-show = Die Gebühr für die Nichtanreise beträgt { $amount }.
+other-charges = Sonstige Leistungen
+labelled-sum = { $label }: { $amount }.
+nothing-charged = Es wurde nichts abgebucht.
 refund-pending = Die Erstattung von { $amount } auf das verwendete Zahlungsmittel ist unterwegs.
-refund-done = { $amount } wurden erstattet.
-refund-failed = Die Erstattung von { $amount } ist noch nicht angekommen.
-refund-owed = Das Hotel schuldet Ihnen eine Erstattung von { $amount } und meldet sich deswegen bei Ihnen.
+refund-done = { $amount } wurden erstattet. Bis Ihre Bank eine Erstattung auf eine Karte anzeigt, kann es bis zu zehn Tage dauern.
+refund-failed = Eine Erstattung von { $amount } ist fehlgeschlagen. Das Hotel schuldet diesen Betrag weiterhin.
+refund-owed = Das Hotel schuldet eine Erstattung von { $amount } und veranlasst die Auszahlung.
 
 confirmation = Buchungsbestätigung
 confirmation-cancelled = Stornierte Buchung

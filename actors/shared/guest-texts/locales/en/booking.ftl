@@ -19,7 +19,6 @@ reinstated-title = Your stay at { $hotel } is confirmed again
 cancelled-text = We have cancelled your booking, as you requested.
 cancelled-by-hotel-text = We are sorry to tell you that the hotel has cancelled your booking.
 cancelled-by-partner-text = Your booking has been cancelled by the partner with whom you booked.
-cancelled-refund = We will refund { $amount }.
 
 change-paid = You have paid the difference of { $amount }.
 change-nothing = There is nothing more to pay.
@@ -51,10 +50,14 @@ was-cancelled-by-partner = This booking was cancelled by the booking partner on 
 was-no-show = The hotel recorded this booking as a no-show.
 fee-none = There is no cancellation fee.
 fee-kept = The cancellation fee is { $amount }.
+fee-no-show = The no-show fee is { $amount }.
+other-charges = Other charges
+labelled-sum = { $label }: { $amount }.
+nothing-charged = Nothing was charged.
 refund-pending = A refund of { $amount } to the original payment method is in progress.
-refund-done = { $amount } has been refunded.
-refund-failed = The refund of { $amount } has not gone through yet.
-refund-owed = The hotel owes you a refund of { $amount }, and will contact you about it.
+refund-done = { $amount } has been refunded. A refund to a card can take up to ten days to appear on your statement.
+refund-failed = A refund of { $amount } has failed, and the hotel still owes this amount.
+refund-owed = The hotel owes a refund of { $amount }, and will arrange its payment.
 
 confirmation = Booking confirmation
 confirmation-cancelled = Cancelled booking

@@ -17,7 +17,6 @@ reinstated-title = Su estancia vuelve a estar confirmada: { $hotel }
 cancelled-text = Hemos cancelado su reserva, tal como nos pidió.
 cancelled-by-hotel-text = Lamentamos comunicarle que hemos tenido que cancelar su reserva.
 cancelled-by-partner-text = Su reserva la ha cancelado la empresa con la que reservó.
-cancelled-refund = Le devolveremos { $amount }.
 
 change-paid = Ha pagado la diferencia de { $amount }.
 change-nothing = No hay nada más que pagar.
@@ -48,10 +47,14 @@ was-cancelled-by-partner = La empresa con la que se reservó canceló esta reser
 was-no-show = El hotel ha registrado que el huésped no se presentó.
 fee-none = No hay gastos de cancelación.
 fee-kept = Los gastos de cancelación son de { $amount }.
+fee-no-show = El cargo por no presentarse es de { $amount }.
+other-charges = Otros cargos
+labelled-sum = { $label }: { $amount }.
+nothing-charged = No se ha cobrado nada.
 refund-pending = La devolución de { $amount } al medio de pago utilizado está en curso.
-refund-done = Se han devuelto { $amount }.
-refund-failed = La devolución de { $amount } aún no se ha completado.
-refund-owed = El hotel le debe un reembolso de { $amount } y se pondrá en contacto con usted.
+refund-done = Se han devuelto { $amount }. Su banco puede tardar hasta diez días en mostrar una devolución a una tarjeta.
+refund-failed = Una devolución de { $amount } ha fallado, y el hotel sigue debiendo este importe.
+refund-owed = El hotel debe un reembolso de { $amount } y se encargará de abonarlo.
 
 confirmation = Confirmación de la reserva
 confirmation-cancelled = Reserva cancelada

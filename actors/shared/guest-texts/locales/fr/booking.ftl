@@ -17,7 +17,6 @@ reinstated-title = Votre séjour est de nouveau confirmé : { $hotel }
 cancelled-text = Nous avons annulé votre réservation, comme vous l’avez demandé.
 cancelled-by-hotel-text = Nous sommes désolés : nous avons dû annuler votre réservation.
 cancelled-by-partner-text = Votre réservation a été annulée par le partenaire auprès duquel vous avez réservé.
-cancelled-refund = Nous vous remboursons { $amount }.
 
 change-paid = Vous avez réglé la différence de { $amount }.
 change-nothing = Il n’y a rien de plus à payer.
@@ -48,10 +47,14 @@ was-cancelled-by-partner = Cette réservation a été annulée par le partenaire
 was-no-show = L’hôtel a noté que le client ne s’est pas présenté.
 fee-none = Il n’y a pas de frais d’annulation.
 fee-kept = Les frais d’annulation sont de { $amount }.
+fee-no-show = Les frais de non-présentation sont de { $amount }.
+other-charges = Autres prestations
+labelled-sum = { $label } : { $amount }.
+nothing-charged = Rien n’a été débité.
 refund-pending = Un remboursement de { $amount } sur le moyen de paiement utilisé est en cours.
-refund-done = { $amount } ont été remboursés.
-refund-failed = Le remboursement de { $amount } n’a pas encore abouti.
-refund-owed = L’hôtel vous doit un remboursement de { $amount } et vous contactera à ce sujet.
+refund-done = { $amount } ont été remboursés. Votre banque peut mettre jusqu’à dix jours à afficher un remboursement sur une carte.
+refund-failed = Un remboursement de { $amount } a échoué, et l’hôtel doit toujours cette somme.
+refund-owed = L’hôtel doit un remboursement de { $amount } et en organisera le versement.
 
 confirmation = Confirmation de réservation
 confirmation-cancelled = Réservation annulée

@@ -17,7 +17,6 @@ reinstated-title = { $hotel }のご予約が再度確定しました
 cancelled-text = ご依頼のとおり、ご予約をキャンセルいたしました。
 cancelled-by-hotel-text = 誠に申し訳ございませんが、ホテルの都合によりご予約をキャンセルさせていただきました。
 cancelled-by-partner-text = ご予約は、お申し込み先の提携会社によりキャンセルされました。
-cancelled-refund = { $amount }を返金いたします。
 
 change-paid = 差額{ $amount }のお支払いを承りました。
 change-nothing = 追加のお支払いはありません。
@@ -48,10 +47,14 @@ was-cancelled-by-partner = この予約は{ $at }に提携会社によりキャ�
 was-no-show = ご到着がなかったため、不泊として記録されました。
 fee-none = キャンセル料はかかりません。
 fee-kept = キャンセル料は{ $amount }です。
+fee-no-show = 不泊料は{ $amount }です。
+other-charges = その他のご利用料金
+labelled-sum = { $label }：{ $amount }。
+nothing-charged = 請求は発生していません。
 refund-pending = ご利用のお支払い方法への{ $amount }の返金を手続き中です。
-refund-done = { $amount }を返金しました。
-refund-failed = { $amount }の返金はまだ完了していません。
-refund-owed = ホテルから{ $amount }を返金いたします。ホテルよりご連絡します。
+refund-done = { $amount }を返金しました。カードへの返金は、明細に反映されるまで最大10日ほどかかることがあります。
+refund-failed = { $amount }の返金ができませんでした。この金額はホテルからあらためて返金されます。
+refund-owed = { $amount }の返金はホテルが手配します。
 
 confirmation = 予約確認書
 confirmation-cancelled = キャンセル済みの予約

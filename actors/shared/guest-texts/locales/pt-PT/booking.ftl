@@ -17,7 +17,6 @@ reinstated-title = A sua estadia em { $hotel } está novamente confirmada
 cancelled-text = Cancelámos a sua reserva, conforme pediu.
 cancelled-by-hotel-text = Lamentamos informar que o hotel cancelou a sua reserva.
 cancelled-by-partner-text = A sua reserva foi cancelada pelo parceiro através do qual reservou.
-cancelled-refund = Vamos reembolsar { $amount }.
 
 change-paid = Pagou a diferença de { $amount }.
 change-nothing = Não há mais nada a pagar.
@@ -48,10 +47,14 @@ was-cancelled-by-partner = Esta reserva foi cancelada pelo parceiro de reservas 
 was-no-show = O hotel registou esta reserva como não comparência.
 fee-none = Não há taxa de cancelamento.
 fee-kept = A taxa de cancelamento é de { $amount }.
+fee-no-show = A taxa de não comparência é de { $amount }.
+other-charges = Outras despesas
+labelled-sum = { $label }: { $amount }.
+nothing-charged = Nada foi cobrado.
 refund-pending = Está em curso um reembolso de { $amount } para o meio de pagamento original.
-refund-done = Foi reembolsado o valor de { $amount }.
-refund-failed = O reembolso de { $amount } ainda não foi concluído.
-refund-owed = O hotel deve-lhe um reembolso de { $amount } e entrará em contacto consigo.
+refund-done = Foi reembolsado o valor de { $amount }. Um reembolso para um cartão pode demorar até dez dias a aparecer no extrato.
+refund-failed = Um reembolso de { $amount } falhou, e o hotel continua a dever este montante.
+refund-owed = O hotel deve um reembolso de { $amount } e tratará do respetivo pagamento.
 
 confirmation = Confirmação de reserva
 confirmation-cancelled = Reserva cancelada

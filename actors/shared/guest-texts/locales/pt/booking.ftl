@@ -17,7 +17,6 @@ reinstated-title = Sua estadia está confirmada novamente: { $hotel }
 cancelled-text = Cancelamos sua reserva, como você pediu.
 cancelled-by-hotel-text = Lamentamos informar que tivemos de cancelar sua reserva.
 cancelled-by-partner-text = Sua reserva foi cancelada pelo parceiro com quem você reservou.
-cancelled-refund = Vamos devolver { $amount } a você.
 
 change-paid = Você pagou a diferença de { $amount }.
 change-nothing = Não há mais nada a pagar.
@@ -48,10 +47,14 @@ was-cancelled-by-partner = Esta reserva foi cancelada pelo parceiro de reservas 
 was-no-show = O hotel registrou que o hóspede não compareceu.
 fee-none = Não há taxa de cancelamento.
 fee-kept = A taxa de cancelamento é de { $amount }.
+fee-no-show = A taxa de não comparecimento é de { $amount }.
+other-charges = Outras despesas
+labelled-sum = { $label }: { $amount }.
+nothing-charged = Nada foi cobrado.
 refund-pending = O reembolso de { $amount } ao meio de pagamento usado está em andamento.
-refund-done = { $amount } foram devolvidos.
-refund-failed = O reembolso de { $amount } ainda não foi concluído.
-refund-owed = O hotel deve a você um reembolso de { $amount } e vai entrar em contato.
+refund-done = { $amount } foram devolvidos. Seu banco pode levar até dez dias para mostrar um reembolso no cartão.
+refund-failed = Um reembolso de { $amount } falhou, e o hotel ainda deve esse valor.
+refund-owed = O hotel deve um reembolso de { $amount } e vai providenciar o pagamento.
 
 confirmation = Confirmação da reserva
 confirmation-cancelled = Reserva cancelada
