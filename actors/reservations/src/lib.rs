@@ -168,6 +168,11 @@ pub enum Occasion {
     Keys {
         at: protocol::Timestamp,
     },
+    /// The bank could not pay out a refund, possibly after the guest was told that it had.
+    RefundFailed {
+        refund: domain::RefundId,
+        amount: domain::Money,
+    },
 }
 
 impl Occasion {

@@ -267,6 +267,7 @@ fn mail_guest(turn: &mut Turn<'_>, occasion: Occasion, reservation: &mut Reserva
             | Occasion::EmailCode { .. }
             | Occasion::LinkRequested { .. }
             | Occasion::EmailReplaced { .. }
+            | Occasion::RefundFailed { .. }
     );
     if !is_exempt {
         let wording = mail_limits::Wording::of_booking(reservation);

@@ -29,6 +29,7 @@ impl Mails {
                 | Occasion::EmailCode { .. }
                 | Occasion::Keys { .. }
                 | Occasion::Offered { .. }
+                | Occasion::RefundFailed { .. }
                 | Occasion::PaymentRequested { .. }
         ) {
             return Ok(attachments);

@@ -41,6 +41,7 @@ pub(super) fn is_outdated(occasion: Occasion, reservation: &Reservation) -> bool
         | Occasion::LinkRequested { .. }
         | Occasion::Dispute { .. }
         | Occasion::RefundAtBank { .. }
+        | Occasion::RefundFailed { .. }
         | Occasion::EmailReplaced { .. } => false,
     }
 }
@@ -82,6 +83,12 @@ pub(super) const fn form(occasion: Occasion, to: Recipient) -> Option<Form> {
         }
         (Occasion::StayChanged { .. }, Recipient::Guest) => ("changed", "changed.txt", Some("changed.html")),
         (Occasion::Cancelled, Recipient::Guest) => ("cancelled", "cancelled.txt", Some("cancelled.html")),
+        (Occasion::RefundFailed { .. }, Recipient::Guest) => {
+            ("refund-failed", "refund_failed.txt", Some("refund_failed.html"))
+        }
+        (Occasion::RefundFailed { .. }, Recipient::Hotel) => {
+            ("failed-refund", "hotel_refund_failed.txt", None)
+        }
         (Occasion::PaymentRequested { .. }, Recipient::Hotel) => ("unpaid", "hotel_pay.txt", None),
         (Occasion::Confirmed, Recipient::Hotel) => ("new-booking", "hotel_confirmed.txt", None),
         (Occasion::StayChanged { .. }, Recipient::Hotel) => ("changed-booking", "hotel_changed.txt", None),
@@ -136,7 +143,7 @@ pub(super) fn data(
             "amount": state.amount.amount, "currency": state.amount.currency.code(), "status": state.status.into_str(),
             "is_inquiry": state.is_inquiry, "respond_by": state.respond_by.map(instant).unwrap_or_default(),
         }}),
-        Occasion::RefundAtBank { amount, .. } => {
+        Occasion::RefundAtBank { amount, .. } | Occasion::RefundFailed { amount, .. } => {
             json!({"bank_refund": money(amount.amount, amount.currency)})
         }
         _ => return None,
@@ -157,7 +164,9 @@ pub(super) fn message_name(kind: &str, occasion: Occasion, reservation: &Reserva
             format!("{kind}-{number}")
         }
         Occasion::Keys { at } => format!("{kind}-{}", at.millis()),
-        Occasion::RefundAtBank { refund, .. } => format!("{kind}-{refund}"),
+        Occasion::RefundAtBank { refund, .. } | Occasion::RefundFailed { refund, .. } => {
+            format!("{kind}-{refund}")
+        }
         Occasion::LinkRequested { at } | Occasion::PaymentRequested { at } => {
             format!("{kind}-{}", at.seconds())
         }
@@ -219,6 +228,10 @@ pub(super) fn subject(
             DisputeStatus::Lost => "hotel-dispute-lost-title",
             DisputeStatus::Closed => "hotel-dispute-closed-title",
         }),
+        (Occasion::RefundFailed { .. }, Recipient::Guest) => {
+            text!(locale, "refund-failed-title", hotel = name)
+        }
+        (Occasion::RefundFailed { .. }, Recipient::Hotel) => for_hotel("hotel-refund-failed-title"),
         (Occasion::RefundAtBank { .. }, _) => for_hotel("hotel-refund-title"),
         (Occasion::Confirmed, Recipient::Hotel) => for_hotel("hotel-new-title"),
         (Occasion::StayChanged { .. }, Recipient::Hotel) if is_room_cancelled => {

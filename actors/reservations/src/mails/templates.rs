@@ -23,6 +23,7 @@ pub(super) const TEMPLATES: &[(&str, &str)] = &[
     ("hotel_overbooked.txt", include_str!("../../templates/hotel_overbooked.txt")),
     ("hotel_pay.txt", include_str!("../../templates/hotel_pay.txt")),
     ("hotel_refund.txt", include_str!("../../templates/hotel_refund.txt")),
+    ("hotel_refund_failed.txt", include_str!("../../templates/hotel_refund_failed.txt")),
     ("invoice.html", include_str!("../../templates/invoice.html")),
     ("invoice.txt", include_str!("../../templates/invoice.txt")),
     ("link.html", include_str!("../../templates/link.html")),
@@ -36,6 +37,8 @@ pub(super) const TEMPLATES: &[(&str, &str)] = &[
     ("pay.html", include_str!("../../templates/pay.html")),
     ("pay.txt", include_str!("../../templates/pay.txt")),
     ("pay_reason.txt", include_str!("../../templates/pay_reason.txt")),
+    ("refund_failed.html", include_str!("../../templates/refund_failed.html")),
+    ("refund_failed.txt", include_str!("../../templates/refund_failed.txt")),
     ("register.html", include_str!("../../templates/register.html")),
     ("register.txt", include_str!("../../templates/register.txt")),
     ("review.html", include_str!("../../templates/review.html")),
@@ -115,6 +118,8 @@ mod tests {
                 (json!(["Park in the yard.", "", "<script>"]), json!(invites));
             data
         };
+        let mut failed = data(false, 0, None, None, "guest");
+        failed["bank_refund"] = json!({"amount": 21_000, "currency": "EUR"});
         let mut text = String::new();
         for (name, data) in [
             ("confirmed.txt", data(false, 0, None, None, "")),
@@ -163,6 +168,9 @@ mod tests {
             ("review.html", own(false)),
             ("message.txt", own(false)),
             ("message.html", own(false)),
+            ("refund_failed.txt", failed.clone()),
+            ("refund_failed.html", failed.clone()),
+            ("hotel_refund_failed.txt", failed),
         ] {
             let mail = templates.of_mail(Locale::DEFAULT, &data).render(name).unwrap();
             // Markup is escaped in HTML, and line breaks are removed in text.

@@ -186,6 +186,7 @@ impl World {
             (Occasion::Overbooked { version }, _) => format!("overbooked-{version}"),
             (Occasion::Dispute { version, .. }, _) => format!("dispute-{version}"),
             (Occasion::RefundAtBank { refund, .. }, _) => format!("bank-refund-{refund}"),
+            (Occasion::RefundFailed { refund, .. }, _) => format!("refund-failed-{refund}-{to:?}"),
             (Occasion::Offered { version }, _) => format!("offer-{version}"),
             (Occasion::Reinstated { number }, _) => format!("reinstated-{number}"),
             (Occasion::LinkReplaced { number }, _) => format!("link-{number}"),

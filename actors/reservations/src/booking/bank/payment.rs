@@ -13,7 +13,7 @@ use protocol::Timestamp;
 use crate::booking::change::pending;
 use crate::booking::dues::{cash, collect, mandate};
 use crate::booking::sale::unpaid;
-use crate::booking::{amend, confirm, extend_hold, lost_booking, mail_hotel, record, save};
+use crate::booking::{amend, confirm, extend_hold, lost_booking, mail_guest, mail_hotel, record, save};
 use crate::books::Books;
 use crate::folio::{Posting, refund};
 use crate::inventory::room_nights;
@@ -236,7 +236,20 @@ fn refund_changed(turn: &mut Turn<'_>, request: RefundChanged) {
         _ if request.amount.amount == 0 => {}
         RefundStatus::Pending => {}
         RefundStatus::Succeeded => record(&mut reservation, now, TimelineEvent::Refunded),
-        RefundStatus::Failed => record(&mut reservation, now, TimelineEvent::RefundFailed),
+        RefundStatus::Failed => {
+            record(&mut reservation, now, TimelineEvent::RefundFailed);
+            let occasion = Occasion::RefundFailed { refund: request.refund, amount: request.amount };
+            mail_hotel(turn, occasion, &reservation);
+            // Only the booker's address is known.
+            if before
+                .billing
+                .payments
+                .iter()
+                .all(|one| one.id != request.payment || one.payer == Payer::Booker)
+            {
+                mail_guest(turn, occasion, &mut reservation);
+            }
+        }
     }
     if request.is_at_bank && request.status == RefundStatus::Succeeded {
         let occasion = Occasion::RefundAtBank { refund: request.refund, amount: request.amount };

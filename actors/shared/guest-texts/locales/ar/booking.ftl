@@ -131,3 +131,5 @@ welcome-title = قبل وصولك إلى { $hotel }
 keys-title = مفاتيحك في { $hotel }
 thanks-title = شكرًا لإقامتك في { $hotel }
 refund-sent-at = يُرسَل المبلغ المسترد في { $at }.
+refund-failed-title = تعذّر رد المبلغ: { $hotel }
+refund-failed-text = نأسف لإبلاغك بأن البنك لم يتمكن من رد مبلغ { $amount } عن الحجز { $booking }، ولذلك لم يصلك هذا المبلغ. تحل هذه الرسالة محل أي رسالة سابقة بشأن هذا الاسترداد.

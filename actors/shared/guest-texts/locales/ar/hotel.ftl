@@ -6,6 +6,7 @@ hotel-declined-title = رفض العرض: { $days }
 hotel-overbooked-title = حجز زائد: { $days }
 hotel-unpaid-title = دفعة مستحقة: { $booking }، { $days }
 hotel-refund-title = استرداد عبر Stripe: { $booking }، { $days }
+hotel-refund-failed-title = تعذّر رد المبلغ: { $booking }، { $days }
 hotel-dispute-opened-title = فتح نزاع على دفعة: { $booking }، { $days }
 hotel-dispute-won-title = كسب النزاع: { $booking }، { $days }
 hotel-dispute-lost-title = خسارة النزاع: { $booking }، { $days }
@@ -49,6 +50,7 @@ hotel-link-not-sent = ليس للضيف بريد إلكتروني، لذا لم 
 
 hotel-refund = رُدّ مبلغ { $amount } من دفعة بالبطاقة عبر لوحة Stripe. لم يتغير الحجز، فألغِه إن كان الضيف لن يحضر.
 hotel-refund-advice = سُجّل الاسترداد في الحساب، وما لم يكن مستحقًا للضيف يُعدّ خصمًا. إن كنت قد رددت المبلغ بطريقة أخرى، نقدًا مثلًا، فقد حصل عليه مرتين. اطلب منه إعادة ما يزيد على دفعته.
+hotel-refund-failed = لم يقبل بنك الضيف رد مبلغ { $amount }. يُرجى التواصل مع الضيف ودفع أي مبلغ ما زال مستحقًا له بطريقة أخرى.
 hotel-dispute-opened = يعترض حامل البطاقة على { $amount } من إحدى الدفعات. يحتجز البنك المبلغ حتى صدور القرار، وتُعلَّق استردادات الدفعة حتى ذلك الحين.
 hotel-dispute-inquiry = استفسر بنك الضيف عن دفعة بقيمة { $amount }. لم يُسحب أي مبلغ، لكن عدم الرد قد يؤدي إلى استرجاعه.
 hotel-dispute-won = كسبت النزاع على { $amount } وتحتفظ بالمبلغ. يُنفَّذ الآن أي استرداد معلّق.

@@ -131,3 +131,5 @@ welcome-title = Vor Ihrer Anreise: { $hotel }
 keys-title = Ihre Schlüssel: { $hotel }
 thanks-title = Vielen Dank für Ihren Aufenthalt: { $hotel }
 refund-sent-at = Die Erstattung wird am { $at } gesendet.
+refund-failed-title = Erstattung fehlgeschlagen: { $hotel }
+refund-failed-text = Es tut uns leid: Die Bank konnte die Erstattung von { $amount } zur Buchung { $booking } nicht auszahlen, das Geld ist also nicht bei Ihnen angekommen. Diese Nachricht ersetzt frühere E-Mails zu dieser Erstattung.

@@ -6,6 +6,7 @@ hotel-declined-title = Angebot abgelehnt: { $days }
 hotel-overbooked-title = Überbuchung: { $days }
 hotel-unpaid-title = Zahlung offen: { $booking }, { $days }
 hotel-refund-title = Erstattung bei Stripe: { $booking }, { $days }
+hotel-refund-failed-title = Erstattung fehlgeschlagen: { $booking }, { $days }
 hotel-dispute-opened-title = Kartenzahlung angefochten: { $booking }, { $days }
 hotel-dispute-won-title = Anfechtung gewonnen: { $booking }, { $days }
 hotel-dispute-lost-title = Anfechtung verloren: { $booking }, { $days }
@@ -49,6 +50,7 @@ hotel-link-not-sent = Der Gast hat keine E-Mail-Adresse und daher keinen Zahlung
 
 hotel-refund = Im Stripe-Dashboard wurden { $amount } einer Kartenzahlung erstattet. Die Buchung selbst bleibt bestehen: Stornieren Sie sie, falls der Gast nicht kommt.
 hotel-refund-advice = Die Erstattung ist verbucht; was dem Gast nicht zustand, gilt als Nachlass. Falls Sie den Betrag schon anders erstattet haben, etwa in bar, hat der Gast ihn nun doppelt. Was seine Zahlung übersteigt, schuldet er Ihnen: Bitten Sie ihn um Rückzahlung.
+hotel-refund-failed = Die Bank des Gastes hat eine Erstattung von { $amount } nicht angenommen. Bitte kontaktieren Sie den Gast und zahlen Sie einen noch offenen Betrag auf anderem Weg aus.
 hotel-dispute-opened = Der Karteninhaber ficht { $amount } einer Kartenzahlung an. Die Bank behält den Betrag bis zur Entscheidung ein; so lange warten auch Erstattungen dieser Zahlung.
 hotel-dispute-inquiry = Die Bank des Gastes hat eine Rückfrage zu einer Kartenzahlung von { $amount }. Es ist kein Geld geflossen, doch ohne Antwort kann daraus eine Rückbuchung werden.
 hotel-dispute-won = Die Anfechtung über { $amount } wurde zu Ihren Gunsten entschieden, Sie behalten das Geld. Eine wartende Erstattung wird jetzt ausgeführt.

@@ -134,3 +134,5 @@ welcome-title = Before you arrive at { $hotel }
 keys-title = Your keys for { $hotel }
 thanks-title = Thank you for staying at { $hotel }
 refund-sent-at = The refund is sent on { $at }.
+refund-failed-title = Refund failed: { $hotel }
+refund-failed-text = We are sorry: the bank could not pay out the refund of { $amount } for booking { $booking }, so this money has not reached you. This replaces any earlier email about that refund.

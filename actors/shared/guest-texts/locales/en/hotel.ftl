@@ -8,6 +8,7 @@ hotel-declined-title = Offer declined: { $days }
 hotel-overbooked-title = Overbooking: { $days }
 hotel-unpaid-title = Payment outstanding: { $booking }, { $days }
 hotel-refund-title = Refund made at Stripe: { $booking }, { $days }
+hotel-refund-failed-title = Refund failed: { $booking }, { $days }
 hotel-dispute-opened-title = Card dispute opened: { $booking }, { $days }
 hotel-dispute-won-title = Card dispute won: { $booking }, { $days }
 hotel-dispute-lost-title = Card dispute lost: { $booking }, { $days }
@@ -51,6 +52,7 @@ hotel-link-not-sent = The guest has no email address, so no payment link was sen
 
 hotel-refund = { $amount } of a card payment was refunded in Stripe's dashboard. The booking itself is unchanged: if the guest is not coming, cancel it.
 hotel-refund-advice = The refund is on the bill, and any part that was not owed to the guest is a discount. If you had already paid this refund in another way, such as in cash, the guest now has it twice. Anything beyond the amount of the payment is due from the guest: ask them to return it.
+hotel-refund-failed = The guest’s bank did not accept a refund of { $amount }. Please contact the guest, and pay any amount that is still owed in another way.
 hotel-dispute-opened = The cardholder disputes { $amount } of a card payment. The bank keeps this amount until the dispute is decided, and refunds of the payment wait until then.
 hotel-dispute-inquiry = The guest's bank has made an inquiry about a card payment of { $amount }. No money has moved, but an inquiry without a response can become a chargeback.
 hotel-dispute-won = You have won the dispute over { $amount }, and keep the money. A refund that had to wait is made now.

@@ -131,3 +131,5 @@ welcome-title = Antes de su llegada: { $hotel }
 keys-title = Sus llaves: { $hotel }
 thanks-title = Gracias por su estancia: { $hotel }
 refund-sent-at = El reembolso se enviará el { $at }.
+refund-failed-title = Devolución fallida: { $hotel }
+refund-failed-text = Lo sentimos: el banco no ha podido abonar la devolución de { $amount } de la reserva { $booking }, así que no ha recibido ese dinero. Este mensaje sustituye a los correos anteriores sobre esa devolución.

@@ -6,6 +6,7 @@ hotel-declined-title = Oferta rechazada: { $days }
 hotel-overbooked-title = Sobreventa: { $days }
 hotel-unpaid-title = Pago pendiente: { $booking }, { $days }
 hotel-refund-title = Reembolso hecho en Stripe: { $booking }, { $days }
+hotel-refund-failed-title = Devolución fallida: { $booking }, { $days }
 hotel-dispute-opened-title = Disputa de tarjeta abierta: { $booking }, { $days }
 hotel-dispute-won-title = Disputa de tarjeta ganada: { $booking }, { $days }
 hotel-dispute-lost-title = Disputa de tarjeta perdida: { $booking }, { $days }
@@ -49,6 +50,7 @@ hotel-link-not-sent = El huésped no tiene correo electrónico, por lo que no se
 
 hotel-refund = Se han reembolsado { $amount } de un pago con tarjeta en el panel de Stripe. La reserva no cambia: cancélela si el huésped no viene.
 hotel-refund-advice = El reembolso figura en la cuenta, y la parte que no se debía al huésped es un descuento. Si ya lo había devuelto de otro modo, por ejemplo en efectivo, lo ha recibido dos veces. El huésped debe lo que supere su pago: pídale que lo devuelva.
+hotel-refund-failed = El banco del huésped no ha aceptado una devolución de { $amount }. Póngase en contacto con el huésped y abone por otro medio lo que aún se le deba.
 hotel-dispute-opened = El titular de la tarjeta disputa { $amount } de un pago. El banco retiene el importe hasta la decisión, y los reembolsos del pago esperan hasta entonces.
 hotel-dispute-inquiry = El banco del huésped pide información sobre un pago de { $amount }. No se ha movido dinero, pero sin respuesta puede haber un contracargo.
 hotel-dispute-won = Ha ganado la disputa por { $amount } y conserva el dinero. Si había un reembolso en espera, se hace ahora.

@@ -131,3 +131,5 @@ welcome-title = Avant votre arrivée : { $hotel }
 keys-title = Vos clés : { $hotel }
 thanks-title = Merci de votre séjour : { $hotel }
 refund-sent-at = Le remboursement sera envoyé le { $at }.
+refund-failed-title = Échec du remboursement : { $hotel }
+refund-failed-text = Nous sommes désolés : la banque n’a pas pu verser le remboursement de { $amount } pour la réservation { $booking }, et cette somme ne vous est donc pas parvenue. Ce message remplace tout e-mail précédent à ce sujet.

@@ -6,6 +6,7 @@ hotel-declined-title = Offre refusée : { $days }
 hotel-overbooked-title = Surréservation : { $days }
 hotel-unpaid-title = Paiement en attente : { $booking }, { $days }
 hotel-refund-title = Remboursement effectué sur Stripe : { $booking }, { $days }
+hotel-refund-failed-title = Échec du remboursement : { $booking }, { $days }
 hotel-dispute-opened-title = Litige de carte ouvert : { $booking }, { $days }
 hotel-dispute-won-title = Litige de carte gagné : { $booking }, { $days }
 hotel-dispute-lost-title = Litige de carte perdu : { $booking }, { $days }
@@ -49,6 +50,7 @@ hotel-link-not-sent = Le client n’a pas d’adresse e-mail : aucun lien de pa
 
 hotel-refund = Un montant de { $amount } a été remboursé dans le tableau de bord Stripe. La réservation est inchangée : annulez-la si le client ne vient pas.
 hotel-refund-advice = Le remboursement figure sur la note, et la part qui n’était pas due au client compte comme remise. Si vous l’aviez déjà remboursé autrement, par exemple en espèces, il l’a reçu deux fois. Il vous doit ce qui dépasse son paiement : demandez-lui de le restituer.
+hotel-refund-failed = La banque du client a refusé un remboursement de { $amount }. Veuillez contacter le client et lui verser par un autre moyen la somme encore due.
 hotel-dispute-opened = Le titulaire de la carte conteste { $amount } d’un paiement. La banque retient ce montant jusqu’à la décision, et les remboursements de ce paiement attendent jusque-là.
 hotel-dispute-inquiry = La banque du client demande des informations sur un paiement de { $amount }. Rien n’a été prélevé, mais une demande sans réponse peut entraîner une rétrofacturation.
 hotel-dispute-won = Vous avez gagné le litige de { $amount } et gardez l’argent. Tout remboursement en attente est maintenant effectué.

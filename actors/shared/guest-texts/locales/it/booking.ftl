@@ -118,3 +118,5 @@ welcome-title = Prima del suo arrivo presso { $hotel }
 keys-title = Le sue chiavi per { $hotel }
 thanks-title = Grazie per aver soggiornato presso { $hotel }
 refund-sent-at = Data di invio del rimborso: { $at }.
+refund-failed-title = Rimborso non riuscito: { $hotel }
+refund-failed-text = Ci dispiace: la banca non ha potuto accreditare il rimborso di { $amount } per la prenotazione { $booking }, quindi non ha ricevuto questa somma. Questo messaggio sostituisce le e-mail precedenti su quel rimborso.

@@ -131,3 +131,5 @@ welcome-title = ご到着前のご案内：{ $hotel }
 keys-title = 鍵のご案内：{ $hotel }
 thanks-title = ご宿泊ありがとうございました：{ $hotel }
 refund-sent-at = 返金は{ $at }に行われます。
+refund-failed-title = 返金できませんでした：{ $hotel }
+refund-failed-text = 申し訳ございません。ご予約{ $booking }の返金{ $amount }は銀行で処理できず、お客様には届いておりません。この返金に関する以前のメールは無効となります。

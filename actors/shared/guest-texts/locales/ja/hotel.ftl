@@ -6,6 +6,7 @@ hotel-declined-title = ご提案の辞退：{ $days }
 hotel-overbooked-title = オーバーブッキング：{ $days }
 hotel-unpaid-title = 未払い：{ $booking }、{ $days }
 hotel-refund-title = Stripeでの返金：{ $booking }、{ $days }
+hotel-refund-failed-title = 返金できませんでした：{ $booking }、{ $days }
 hotel-dispute-opened-title = カード決済への異議申し立て：{ $booking }、{ $days }
 hotel-dispute-won-title = 異議申し立ての棄却：{ $booking }、{ $days }
 hotel-dispute-lost-title = チャージバック確定：{ $booking }、{ $days }
@@ -49,6 +50,7 @@ hotel-link-not-sent = メールアドレスがないため、支払いリンク�
 
 hotel-refund = Stripeのダッシュボードでカード決済のうち{ $amount }が返金されました。予約はそのままです。ご来館がない場合はキャンセルしてください。
 hotel-refund-advice = 返金は明細に記録され、返金義務のなかった分は値引きになります。現金などですでに返金していた場合は二重返金です。支払額を超える分は、お客様に返還をご依頼ください。
+hotel-refund-failed = お客様の銀行が{ $amount }の返金を受け付けませんでした。お客様に連絡し、未返金の金額を別の方法でお支払いください。
 hotel-dispute-opened = カード名義人が{ $amount }の決済に異議を申し立てました。結果が出るまで、この金額とこの決済の返金は保留されます。
 hotel-dispute-inquiry = お客様の銀行から{ $amount }の決済について照会がありました。資金の移動はありませんが、回答しないとチャージバックになる場合があります。
 hotel-dispute-won = { $amount }の異議申し立ては退けられ、代金はホテルに残ります。保留中の返金があれば実行されます。

@@ -118,3 +118,5 @@ welcome-title = Voor uw aankomst bij { $hotel }
 keys-title = Uw sleutels voor { $hotel }
 thanks-title = Bedankt voor uw verblijf bij { $hotel }
 refund-sent-at = De terugbetaling wordt verstuurd op { $at }.
+refund-failed-title = Terugbetaling mislukt: { $hotel }
+refund-failed-text = Onze excuses: de bank kon de terugbetaling van { $amount } voor boeking { $booking } niet uitvoeren, dus u heeft dit geld niet ontvangen. Dit bericht vervangt eerdere e-mails over die terugbetaling.

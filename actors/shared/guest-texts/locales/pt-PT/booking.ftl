@@ -131,3 +131,5 @@ welcome-title = Antes da sua chegada a { $hotel }
 keys-title = As suas chaves para { $hotel }
 thanks-title = Obrigado pela sua estadia em { $hotel }
 refund-sent-at = O reembolso será enviado em { $at }.
+refund-failed-title = Falha no reembolso: { $hotel }
+refund-failed-text = Lamentamos: o banco não conseguiu efetuar o reembolso de { $amount } da reserva { $booking }, pelo que não recebeu este montante. Esta mensagem substitui os e-mails anteriores sobre esse reembolso.

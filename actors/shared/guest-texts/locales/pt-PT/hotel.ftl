@@ -6,6 +6,7 @@ hotel-declined-title = Proposta recusada: { $days }
 hotel-overbooked-title = Overbooking: { $days }
 hotel-unpaid-title = Pagamento em falta: { $booking }, { $days }
 hotel-refund-title = Reembolso feito na Stripe: { $booking }, { $days }
+hotel-refund-failed-title = Falha no reembolso: { $booking }, { $days }
 hotel-dispute-opened-title = Contestação de cartão aberta: { $booking }, { $days }
 hotel-dispute-won-title = Contestação de cartão ganha: { $booking }, { $days }
 hotel-dispute-lost-title = Contestação de cartão perdida: { $booking }, { $days }
@@ -49,6 +50,7 @@ hotel-link-not-sent = O hóspede não tem endereço de e-mail, pelo que não foi
 
 hotel-refund = Foi reembolsado no painel da Stripe o valor de { $amount } de um pagamento com cartão. A reserva não foi alterada: se o hóspede não vier, cancele-a.
 hotel-refund-advice = O reembolso consta da conta, e a parte que não era devida ao hóspede é um desconto. Se já tinha pago este reembolso de outra forma, por exemplo em numerário, o hóspede recebeu-o duas vezes. O que exceder o valor do pagamento é devido pelo hóspede: peça-lhe que o devolva.
+hotel-refund-failed = O banco do hóspede não aceitou um reembolso de { $amount }. Contacte o hóspede e pague de outra forma o montante ainda em dívida.
 hotel-dispute-opened = O titular do cartão contesta { $amount } de um pagamento. O banco retém este valor até à decisão, e os reembolsos do pagamento ficam a aguardar até lá.
 hotel-dispute-inquiry = O banco do hóspede pediu esclarecimentos sobre um pagamento com cartão de { $amount }. Não foi movimentado dinheiro, mas um pedido sem resposta pode dar origem a um chargeback.
 hotel-dispute-won = Ganhou a contestação de { $amount } e fica com o dinheiro. Se havia um reembolso em espera, é feito agora.

@@ -131,3 +131,5 @@ welcome-title = Antes da sua chegada: { $hotel }
 keys-title = As suas chaves: { $hotel }
 thanks-title = Agradecemos sua estadia: { $hotel }
 refund-sent-at = O reembolso será enviado em { $at }.
+refund-failed-title = Falha no reembolso: { $hotel }
+refund-failed-text = Lamentamos: o banco não conseguiu efetuar o reembolso de { $amount } da reserva { $booking }, por isso você não recebeu esse valor. Esta mensagem substitui os e-mails anteriores sobre esse reembolso.

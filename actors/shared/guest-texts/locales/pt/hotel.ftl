@@ -6,6 +6,7 @@ hotel-declined-title = Oferta recusada: { $days }
 hotel-overbooked-title = Overbooking: { $days }
 hotel-unpaid-title = Pagamento pendente: { $booking }, { $days }
 hotel-refund-title = Reembolso feito na Stripe: { $booking }, { $days }
+hotel-refund-failed-title = Falha no reembolso: { $booking }, { $days }
 hotel-dispute-opened-title = Contestação aberta: { $booking }, { $days }
 hotel-dispute-won-title = Contestação ganha: { $booking }, { $days }
 hotel-dispute-lost-title = Contestação perdida: { $booking }, { $days }
@@ -49,6 +50,7 @@ hotel-link-not-sent = O hóspede não tem e-mail, por isso nenhum link de pagame
 
 hotel-refund = O valor de { $amount } de um pagamento com cartão foi reembolsado no painel da Stripe. A reserva não muda: cancele-a se o hóspede não vier.
 hotel-refund-advice = O reembolso está na conta, e a parte que não era devida ao hóspede é um desconto. Se você já o havia pago de outra forma, como em dinheiro, ele o recebeu duas vezes. O hóspede deve o que exceder o pagamento: peça a devolução.
+hotel-refund-failed = O banco do hóspede não aceitou um reembolso de { $amount }. Entre em contato com o hóspede e pague de outra forma o valor ainda devido.
 hotel-dispute-opened = O titular do cartão contesta { $amount } de um pagamento. O banco retém o valor até a decisão, e os reembolsos do pagamento aguardam até lá.
 hotel-dispute-inquiry = O banco do hóspede pediu informações sobre um pagamento de { $amount }. Nada foi debitado, mas sem resposta pode haver um estorno.
 hotel-dispute-won = Você ganhou a contestação de { $amount } e fica com o dinheiro. Se havia um reembolso em espera, ele é feito agora.
