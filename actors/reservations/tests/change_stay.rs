@@ -589,8 +589,8 @@ fn a_guest_who_owes_a_fee_is_sold_no_rate_with_better_terms() {
     assert_eq!(plans(&ann), ["Saver", "Saver"]);
     assert_eq!(plans(&administrator()), ["Flexible", "Saver", "Flexible", "Saver"]);
     let flexible = for_new_booking.remove(0).quote;
-    let refused = change_to(&bench, &ann, &saver, flexible.clone(), None).map(drop).unwrap_err();
-    assert_eq!(format!("{refused:?}"), "TermsAreFixed");
+    let refused = change_to(&bench, &ann, &saver, flexible.clone(), None);
+    assert_eq!(refused, Err(Refusal::TermsAreFixed));
     let by_hotel = change_to(&bench, &administrator(), &saver, flexible.clone(), None).unwrap();
     assert_eq!(by_hotel.reservation.policy(), flexible.policy);
 }

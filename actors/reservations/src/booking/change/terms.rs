@@ -3,7 +3,8 @@
 //! While cancellation is free, guests and partners can change anything and get the whole difference back.
 //! After that, or on a rate without free cancellation, they can extend or shorten the stay but not move it.
 //! Dropped nights and rooms incur the cancellation fee, whatever else is added, and the new stay is not free
-//! to cancel either. Otherwise a change would be a way around the fee. [`fees`] calculates the amount.
+//! to cancel either. Otherwise a change would be a way around the fee. [`fees`] calculates the amount. A rate plan
+//! with better terms is then not sold at all, because the guest would pay for terms that the booking does not get.
 
 use contracts::reservations::{
     BookedDiscounts, CancelledBy, ChangeStatus, ChangeStay, FolioItem, InvalidField, Owner, PaymentSchedule,
@@ -57,7 +58,7 @@ pub(crate) fn terms(
         if !by_hotel {
             limit_discounts(part, &booked, now)?;
         }
-        keep_terms(part, &booked, by_hotel, now);
+        keep_terms(part, &booked, by_hotel, now)?;
         if keep_price {
             kept_nights::keep_price(part, &booked, hotel);
         }
@@ -266,10 +267,16 @@ pub(crate) fn is_same(one: &Quote, other: &Quote) -> bool {
 }
 
 /// Sets the cancellation policy and payment schedule that identical rooms have after the change.
-pub(crate) fn keep_terms(quote: &mut Quote, booked: &Reservation, by_hotel: bool, now: Timestamp) {
+/// Refuses another rate plan whose own terms the guest would not get.
+pub(crate) fn keep_terms(
+    quote: &mut Quote,
+    booked: &Reservation,
+    by_hotel: bool,
+    now: Timestamp,
+) -> Result<(), Refusal> {
     let is_held = booked.status() == Status::Held;
     if is_held && booked.terms.option_until.is_none() {
-        return;
+        return Ok(());
     }
     let old = &booked.parts[0];
     let is_same_plan = quote.rate_plan == booked.rate_plan();
@@ -277,6 +284,9 @@ pub(crate) fn keep_terms(quote: &mut Quote, booked: &Reservation, by_hotel: bool
         quote.policy = moved(&old.policy, &quote.policy);
     }
     if !is_held && keeps_fee(quote, booked, by_hotel, now) {
+        if !is_same_plan && has_better_terms(quote, booked, now) {
+            return Err(Refusal::TermsAreFixed);
+        }
         quote.policy = stricter(&old.policy, &quote.policy);
     }
     // The hotel cannot make a guest pay earlier than agreed, nor can a guest pay later once a fee applies.
@@ -293,6 +303,18 @@ pub(crate) fn keep_terms(quote: &mut Quote, booked: &Reservation, by_hotel: bool
     } else if quote.payment.due.saves_card() && booked.dues.card.is_none() {
         quote.payment = PaymentSchedule::default();
     }
+    Ok(())
+}
+
+/// Whether the quote has a lower fee than the booked policy would give it, now or later, or is paid later.
+fn has_better_terms(quote: &Quote, booked: &Reservation, now: Timestamp) -> bool {
+    let old = &booked.parts[0];
+    let kept = Quote { policy: stricter(&old.policy, &quote.policy), ..quote.clone() };
+    let rises = kept.fee_steps().into_iter().filter_map(|step| Some(step.after?.plus_secs(1).max(now)));
+    // Close to the arrival a transfer gives way to payment at the hotel, also on another room's rate of the booked name.
+    let is_paid_later =
+        quote.payment.due > old.payment.due && quote.plan_name != booked.lead_stay().plan_name;
+    is_paid_later || rises.chain([now]).any(|at| quote.penalty_at(at) < kept.penalty_at(at))
 }
 
 /// Carries the uncharged part of a fee in nights over from the `old` quote to one that has its final prices.
@@ -302,9 +324,10 @@ pub(crate) fn keep_fee(quote: &mut Quote, booked: &Reservation, old: &Quote, by_
     }
 }
 
-/// Once a fee is due, only the hotel can lift it, by choosing another rate plan.
+/// Once a fee is due, only the hotel can lift it, by choosing another rate plan. A free stay has no fee to keep.
 fn keeps_fee(quote: &Quote, booked: &Reservation, by_hotel: bool, now: Timestamp) -> bool {
-    !booked.parts[0].policy.is_free_at(now) && (quote.rate_plan == booked.rate_plan() || !by_hotel)
+    let may_lift = by_hotel || booked.booked_total() == 0;
+    !booked.parts[0].policy.is_free_at(now) && (quote.rate_plan == booked.rate_plan() || !may_lift)
 }
 
 /// The fees of the `old` policy, with its deadlines shifted to the arrival date of the `new` one.

@@ -276,7 +276,7 @@ impl<'a> Sale<'a> {
             return Some(compulsory_charges::add_to_new(quote, self.shop.hotel));
         };
         quote.part_number = booked.parts[0].number;
-        terms::keep_terms(&mut quote, booked, !by_guest, self.shop.now);
+        terms::keep_terms(&mut quote, booked, !by_guest, self.shop.now).ok()?;
         if booked.was_confirmed() && booked.currency == quote.currency {
             // If no night remains, only the booked rate plan is offered.
             let is_last = |night: &Night| night.rate_plan == quote.rate_plan;

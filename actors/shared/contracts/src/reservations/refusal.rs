@@ -275,6 +275,9 @@ pub enum Refusal {
     /// An invoice above this total needs a buyer.
     #[refusal("refused-needs-buyer", limit, problem = problems::NOT_INVOICEABLE)]
     NeedsBuyer { limit: Money },
+    /// A cancellation fee applies, so a guest cannot change to a rate plan with a lower fee or a later payment.
+    #[refusal("refused-fixed-terms", problem = problems::CHANGE_CLOSED)]
+    TermsAreFixed,
 }
 
 impl std::error::Error for Refusal {}

@@ -12,6 +12,7 @@ refused-changed = Jemand anderes hat das inzwischen geändert. Bitte prüfen Sie
 refused-late-cancellation = Diese Buchung kann nicht mehr online storniert werden. Bitte wenden Sie sich an das Hotel.
 refused-late-change = Diese Buchung kann nicht mehr online geändert werden. Bitte wenden Sie sich an das Hotel.
 refused-fixed-dates = Die Frist für die kostenlose Stornierung ist vorbei, deshalb lässt sich der Aufenthalt nicht mehr verschieben. Sie können aber Nächte hinzubuchen oder abgeben.
+refused-fixed-terms = Raten mit flexibleren Bedingungen sind für diese Buchung nicht mehr wählbar.
 refused-unpaid-growth = Diese Änderung ist online nicht möglich. Bitte wenden Sie sich an das Hotel.
 refused-in-house = Der Gast ist am { $arrival } angereist. Bitte wählen Sie eine Abreise ab dem { $earliest }.
 refused-no-change = So ist Ihre Buchung bereits.

@@ -14,6 +14,7 @@ refused-changed = Someone else has changed this in the meantime. Please check it
 refused-late-cancellation = This booking can no longer be cancelled online. Please contact the hotel.
 refused-late-change = This booking can no longer be changed online. Please contact the hotel.
 refused-fixed-dates = Free cancellation has ended, so the dates can no longer be moved. You can still add or remove nights.
+refused-fixed-terms = Rates with more flexible terms are no longer available for this booking.
 refused-unpaid-growth = This change cannot be made online. Please contact the hotel.
 refused-in-house = The guest arrived on { $arrival }. Please choose a check-out date on or after { $earliest }.
 refused-no-change = This is the same as your current booking.

@@ -12,6 +12,7 @@ refused-changed = Otra persona lo ha modificado mientras tanto. Revíselo e int�
 refused-late-cancellation = Esta reserva ya no se puede cancelar en línea. Póngase en contacto con el hotel.
 refused-late-change = Esta reserva ya no se puede modificar en línea. Póngase en contacto con el hotel.
 refused-fixed-dates = El plazo de cancelación gratuita ha terminado, así que las fechas ya no se pueden mover. Aún puede añadir o quitar noches.
+refused-fixed-terms = Para esta reserva ya no hay tarifas con condiciones más flexibles.
 refused-unpaid-growth = Este cambio no se puede hacer en línea. Póngase en contacto con el hotel.
 refused-in-house = El huésped llegó el { $arrival }. Elija una fecha de salida a partir del { $earliest }.
 refused-no-change = Así es ya su reserva.

@@ -12,6 +12,7 @@ refused-changed = Quelqu’un d’autre a modifié ceci entre-temps. Veuillez v�
 refused-late-cancellation = Cette réservation ne peut plus être annulée en ligne. Contactez l’hôtel.
 refused-late-change = Cette réservation ne peut plus être modifiée en ligne. Veuillez contacter l’hôtel.
 refused-fixed-dates = L’annulation gratuite n’est plus possible : le séjour ne peut donc plus être décalé. Vous pouvez encore ajouter ou supprimer des nuits.
+refused-fixed-terms = Les tarifs aux conditions plus souples ne sont plus proposés pour cette réservation.
 refused-unpaid-growth = Cette modification ne peut pas être faite en ligne. Veuillez contacter l’hôtel.
 refused-in-house = Le client est arrivé le { $arrival }. Veuillez choisir un départ à partir du { $earliest }.
 refused-no-change = C’est déjà votre réservation actuelle.

@@ -12,6 +12,7 @@ refused-changed = Nel frattempo qualcun altro ha apportato una modifica. Control
 refused-late-cancellation = Questa prenotazione non può più essere cancellata online. Contatti l’hotel.
 refused-late-change = Questa prenotazione non può più essere modificata online. Contatti l’hotel.
 refused-fixed-dates = La cancellazione gratuita è scaduta, quindi le date non si possono più spostare. Può ancora aggiungere o togliere notti.
+refused-fixed-terms = Per questa prenotazione non sono più disponibili tariffe con condizioni più flessibili.
 refused-unpaid-growth = Questa modifica non è possibile online. Contatti l’hotel.
 refused-in-house = L’ospite è arrivato il { $arrival }. Scelga una data di check-out a partire dal { $earliest }.
 refused-no-change = Coincide con la sua prenotazione attuale.

@@ -12,6 +12,7 @@ refused-changed = この内容は他の方によって変更されました。�
 refused-late-cancellation = この予約はオンラインでキャンセルできなくなりました。ホテルへお問い合わせください。
 refused-late-change = この予約はオンラインで変更できなくなりました。ホテルへお問い合わせください。
 refused-fixed-dates = 無料キャンセルの期限が過ぎたため、日程の移動はできません。宿泊数の追加や短縮は可能です。
+refused-fixed-terms = このご予約は、より条件の緩やかなプランには変更できません。
 refused-unpaid-growth = この変更はオンラインでは承れません。ホテルにお問い合わせください。
 refused-in-house = お客様は{ $arrival }にご到着済みです。{ $earliest }以降のチェックアウト日をお選びください。
 refused-no-change = 現在のご予約と同じ内容です。

@@ -12,6 +12,7 @@ refused-changed = Iemand anders heeft dit intussen gewijzigd. Controleer het en 
 refused-late-cancellation = Deze boeking kan niet meer online worden geannuleerd. Neem contact op met het hotel.
 refused-late-change = Deze boeking kan niet meer online worden gewijzigd. Neem contact op met het hotel.
 refused-fixed-dates = Gratis annuleren kan niet meer, dus de data zijn niet meer te verschuiven. U kunt nog wel nachten toevoegen of schrappen.
+refused-fixed-terms = Tarieven met flexibelere voorwaarden zijn voor deze boeking niet meer te kiezen.
 refused-unpaid-growth = Deze wijziging is online niet mogelijk. Neem contact op met het hotel.
 refused-in-house = De gast is op { $arrival } aangekomen. Kies een vertrekdatum op of na { $earliest }.
 refused-no-change = Dit is hetzelfde als uw huidige boeking.

@@ -12,6 +12,7 @@ refused-changed = Outra pessoa fez alterações entretanto. Verifique e tente no
 refused-late-cancellation = Esta reserva já não pode ser cancelada online. Contacte o hotel.
 refused-late-change = Esta reserva já não pode ser alterada online. Contacte o hotel.
 refused-fixed-dates = O cancelamento gratuito terminou, pelo que já não é possível mudar as datas. Ainda pode acrescentar ou retirar noites.
+refused-fixed-terms = As tarifas com condições mais flexíveis já não estão disponíveis para esta reserva.
 refused-unpaid-growth = Esta alteração não pode ser feita online. Contacte o hotel.
 refused-in-house = O hóspede chegou em { $arrival }. Escolha uma data de check-out a partir de { $earliest }.
 refused-no-change = É igual à sua reserva atual.

@@ -12,6 +12,7 @@ refused-changed = Outra pessoa alterou isto nesse meio-tempo. Verifique e tente 
 refused-late-cancellation = Esta reserva não pode mais ser cancelada on-line. Fale com o hotel.
 refused-late-change = Esta reserva não pode mais ser alterada on-line. Fale com o hotel.
 refused-fixed-dates = O prazo de cancelamento grátis terminou, por isso as datas não podem mais ser mudadas. Você ainda pode acrescentar ou retirar noites.
+refused-fixed-terms = Tarifas com condições mais flexíveis não estão mais disponíveis para esta reserva.
 refused-unpaid-growth = Esta alteração não pode ser feita online. Entre em contato com o hotel.
 refused-in-house = O hóspede chegou em { $arrival }. Escolha uma saída a partir de { $earliest }.
 refused-no-change = Sua reserva já é assim.
