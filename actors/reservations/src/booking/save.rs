@@ -49,6 +49,13 @@ pub(super) fn save_with(
     if after.status() != Status::Confirmed {
         end_pending_change(turn, &mut after, now);
     }
+    let is_settled = after.dues.open_payment.is_none();
+    if is_settled
+        && std::mem::take(&mut after.correspondence.confirmation_waits)
+        && after.status().takes_rooms()
+    {
+        super::mail_confirmation(turn, &mut after);
+    }
     let before = find(turn, after.id);
     settle_folio(turn, before.as_ref(), &mut after, now);
     next_version(turn, before.as_ref(), &mut after, now);

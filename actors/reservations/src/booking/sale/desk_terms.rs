@@ -10,6 +10,7 @@ use protocol::Timestamp;
 use super::{deposit, hold, option, unpaid};
 use crate::booking::{confirm, confirm_without_mail, lost_booking, record};
 use crate::frame::{clock, zone};
+use crate::hotel::mail_limits::{self, Wording};
 use crate::records::{BANK, HOTELS};
 use crate::{Turn, frame};
 
@@ -106,8 +107,17 @@ pub(super) fn conclude(
         if terms.replaces.is_some() {
             confirm_without_mail(turn, hold, checked, now);
             lost_booking::postpone_confirmation(turn, hold.id);
+        } else if matches!(payment, DeskPayment::Taken { .. }) && admits_mail(turn, hold) {
+            // The payment reaches the folio in a later turn. Until then, the mail would ask for the total.
+            confirm_without_mail(turn, hold, checked, now);
+            hold.correspondence.confirmation_waits = true;
         } else {
             confirm(turn, hold, checked, now);
         }
     }
+}
+
+/// Counts the confirmation towards the daily limit now, because the turn that mails it has no member of staff as its caller.
+fn admits_mail(turn: &mut Turn<'_>, hold: &Reservation) -> bool {
+    mail_limits::admits(turn, hold.hotel, Wording::of_booking(hold), hold.booker.guest.email.as_deref())
 }

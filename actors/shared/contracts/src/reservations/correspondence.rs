@@ -31,4 +31,6 @@ pub struct Correspondence {
     /// When the text on keys was last sent to any address, and the day of departure at that time.
     #[impersonal]
     pub keys_known: Option<(Timestamp, domain::Date)>,
+    /// Whether the confirmation is mailed when the payment has arrived that staff took with the booking.
+    pub confirmation_waits: bool,
 }
