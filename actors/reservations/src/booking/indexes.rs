@@ -176,6 +176,16 @@ group::trees!(
     )
     .finished();
 
+    /// Reservations by the [key](AddressHash::key) of their [`mailed_address`], newest first: key, [`rank`] of the creation, id.
+    pub(crate) const BY_ADDRESS: Index<(u64, u64, ReservationId)> = Index::new(
+        174,
+        "reservations by address",
+        &RESERVATIONS.keys(|id, reservation| {
+            Some((mailed_address(reservation)?.key(), rank(reservation.created_at()), *id))
+        }),
+    )
+    .finished();
+
     /// Reservations whose personal data has a retention [`period`], by the day on which it starts.
     pub(crate) const RETENTION: Index<RetentionPosition, HotelId> = Index::new(
         172,
@@ -189,6 +199,12 @@ group::trees!(
 
 /// See [`BY_OWNER`].
 pub(crate) const CHANGED: u8 = u8::MAX;
+
+/// The guest's present address, once the reservation is confirmed or offered. Anybody can make a hold with any address.
+pub(crate) fn mailed_address(reservation: &Reservation) -> Option<AddressHash> {
+    let is_mailed = reservation.was_confirmed() || reservation.terms.option_until.is_some();
+    is_mailed.then(|| reservation.booker.guest.address())?
+}
 
 /// The kind of a reservation's retention period, and its first day.
 fn retention(reservation: &Reservation) -> Option<(u8, Date)> {

@@ -508,6 +508,8 @@ protocol::contract! {
         GetMinibar,
         GetFolioLine,
         ListDoorAccess,
+        ListReservationsByAddress,
+        GetReservationByAddress,
     }
 
     /// The replies to queries.

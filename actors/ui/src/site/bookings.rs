@@ -1,12 +1,14 @@
-//! My bookings: those of the account, those made in this browser, and those opened with a secret link.
+//! My bookings: those of the account and of its verified address, those made in this browser, and those opened with a secret link.
 
 use std::collections::BTreeMap;
 
-use contracts::reservations::{GetReservation, Position, Reservation, Status, merge_pages};
+use contracts::reservations::{
+    GetReservation, ListReservationsByAddress, Position, Reservation, ReservationPage, Status, merge_pages,
+};
 use contracts::ui::ListOpenedBookings;
 use domain::{Date, HotelId, Money, ReservationId, StayDates};
 use futures::future::join_all;
-use group::{Call, Failure};
+use group::Failure;
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -23,6 +25,7 @@ const PAGE: u32 = 20;
 struct BookingsPage {
     groups: Vec<BookingGroup>,
     incomplete: bool,
+    is_unverified: bool,
     cursor: Option<String>,
     empty_picture: Picture,
 }
@@ -51,15 +54,17 @@ struct BookingRow {
 #[handler]
 pub(super) async fn bookings(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let after: Option<Position> = context.unseal(&fields, "cursor");
-    let call = context.as_visitor().await?;
+    let account = lookup::account(&mut context).await;
     let missing = group::Missing::default();
-    let (own, next) = list(&context, &call, after, &missing).await?;
+    let mut pages = owned(&mut context, after, &missing).await?;
+    if let Some(address) = account.as_ref().and_then(lookup::verified_address) {
+        let request = ListReservationsByAddress { address, after, limit: PAGE };
+        let call = context.as_ui().await?;
+        pages.extend(missing.note(context.client().call_available_shards(&call, request).await?));
+    }
+    let (own, next) = merge_pages(pages, PAGE as usize);
     let mut by_id: BTreeMap<ReservationId, Reservation> = own.into_iter().map(|one| (one.id, one)).collect();
     if after.is_none() {
-        if context.session.user.is_some() {
-            let call = context.on_behalf_of(&context.session.guest).await?;
-            by_id.extend(list(&context, &call, None, &missing).await?.0.into_iter().map(|one| (one.id, one)));
-        }
         for one in opened_by_link(&context).await? {
             by_id.entry(one.id).or_insert(one);
         }
@@ -80,7 +85,8 @@ pub(super) async fn bookings(mut context: PageContext, fields: Fields) -> Result
     groups[2..].iter_mut().for_each(|group| group.bookings.reverse());
     let view = BookingsPage {
         groups: groups.into(),
-        incomplete: !missing.groups().is_empty(),
+        incomplete: !missing.groups().is_empty() || (account.is_none() && context.session.user.is_some()),
+        is_unverified: account.is_some_and(|account| !account.verified),
         cursor: next.map(|position| context.site.dependencies.sessions.seal(&position, None)),
         empty_picture: picture::of_city(20, 46.0, 30_000),
     };
@@ -97,17 +103,23 @@ fn group(status: Status, leaves: Date, today: Date) -> usize {
     }
 }
 
-async fn list(
-    context: &PageContext,
-    call: &Call,
+/// The pages of all shards for the account, and for this browser.
+async fn owned(
+    context: &mut PageContext,
     after: Option<Position>,
     missing: &group::Missing,
-) -> Result<(Vec<Reservation>, Option<Position>), PageError> {
-    match context.client().call_available_shards(call, lookup::own_bookings(after, None, PAGE)).await {
-        Ok(pages) => Ok(merge_pages(missing.note(pages), PAGE as usize)),
-        Err(Failure::Refused(_) | Failure::Forbidden(_)) => Ok((Vec::new(), None)),
-        Err(failure) => Err(failure.into()),
+) -> Result<Vec<ReservationPage>, PageError> {
+    let mut calls = Vec::from_iter(context.as_user().await?);
+    calls.push(context.on_behalf_of(&context.session.guest).await?);
+    let mut pages = Vec::new();
+    for call in calls {
+        match context.client().call_available_shards(&call, lookup::own_bookings(after, None, PAGE)).await {
+            Ok(of_shards) => pages.extend(missing.note(of_shards)),
+            Err(Failure::Refused(_) | Failure::Forbidden(_)) => {}
+            Err(failure) => return Err(failure.into()),
+        }
     }
+    Ok(pages)
 }
 
 async fn opened_by_link(context: &PageContext) -> Result<Vec<Reservation>, PageError> {

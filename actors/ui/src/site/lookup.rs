@@ -1,8 +1,9 @@
 //! Lookups that several pages share: hotels, cities and bookings.
 
+use contracts::privacy::AddressHash;
 use contracts::reservations::{
-    BookingLink, GetHotel, GetReservation, GetReservationByLink, ListBy, ListReservations, Position, Refusal,
-    Reservation,
+    BookingLink, GetHotel, GetReservation, GetReservationByAddress, GetReservationByLink, ListBy,
+    ListReservations, Position, Refusal, Reservation,
 };
 use contracts::search::{self, PlaceKind};
 use contracts::ui::{GetOpenedBooking, RememberBooking};
@@ -89,6 +90,11 @@ pub(super) async fn account(context: &mut PageContext) -> Option<Account> {
     context.client().call(&call, GetOwnAccount).await.ok()
 }
 
+/// The address of an account, if its user has proved that it is theirs.
+pub(super) fn verified_address(account: &Account) -> Option<AddressHash> {
+    account.verified.then(|| AddressHash::of(&account.email))
+}
+
 /// Gives a form the name and the email address of the signed-in user.
 pub(super) async fn fill_from_account(context: &mut PageContext, form: &mut FormState) {
     if let Some(account) = account(context).await {
@@ -102,7 +108,7 @@ pub(super) async fn fill_from_account(context: &mut PageContext, form: &mut Form
 pub(super) enum Visitor {
     /// The owner: the account or the browser that made the booking.
     Owner,
-    /// Whoever opened it with its secret link.
+    /// Whoever opened it with its secret link, or has verified the address to which that is mailed.
     Bearer,
     /// Staff of the hotel, or an administrator.
     Staff,
@@ -149,7 +155,7 @@ pub(super) async fn booking(context: &mut PageContext, fields: &Fields) -> Resul
     Ok(opened)
 }
 
-/// With the secret link, given now or earlier in this browser; as its owner; or as staff.
+/// With the secret link, given now or earlier in this browser; as its owner; as staff; or as the account of its address.
 pub(super) async fn open(context: &mut PageContext, key: &str) -> Result<OpenedBooking, PageError> {
     let id: ReservationId = context.param("reservation")?;
     let mut replaced = false;
@@ -171,6 +177,14 @@ pub(super) async fn open(context: &mut PageContext, key: &str) -> Result<OpenedB
             return Ok(OpenedBooking { reservation, call, visitor: Visitor::Bearer, hosted_at: None });
         }
         replaced = true;
+    }
+    if let Some(address) = account(context).await.as_ref().and_then(verified_address) {
+        let request = GetReservationByAddress { reservation: id, address };
+        // The link is not remembered, so that the access ends with the sign-in, or with another address.
+        if let Ok(reservation) = context.attempt(&context.as_ui().await?, request).await? {
+            let call = context.on_behalf_of(&reservation.link().subject()).await?;
+            return Ok(OpenedBooking { reservation, call, visitor: Visitor::Bearer, hosted_at: None });
+        }
     }
     Err(if replaced { PageError::LinkReplaced } else { PageError::NoSuchBooking(id) })
 }

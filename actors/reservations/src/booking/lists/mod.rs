@@ -8,5 +8,6 @@ pub(crate) mod folio_lines;
 pub(crate) mod invoices_due;
 pub(crate) mod lookup;
 pub(crate) mod missing_invoices;
+pub(crate) mod of_address;
 pub(crate) mod of_guest;
 pub(crate) mod pages;

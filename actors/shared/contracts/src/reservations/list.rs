@@ -7,6 +7,7 @@ use protocol::{Access, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{Reservation, Status};
+use crate::privacy::AddressHash;
 
 /// Callers who may read reservations; the query then checks which ones are visible to them. `reservations`
 /// reads them for its own emails.
@@ -50,6 +51,26 @@ pub struct ListReservations {
     pub after: Option<Position>,
     /// The most reservations of the page, 1 to 100.
     pub limit: u32,
+}
+
+/// Reads one page of the reservations that were confirmed or offered to an email address, and still have it. Their positions are
+/// those of [`ListBy::Owner`], so the two lists can be merged. The sender has verified that the reader has this mailbox.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = ReservationPage, route = Route::AllShards, access = Access::services(&["ui"]))]
+pub struct ListReservationsByAddress {
+    pub address: AddressHash,
+    /// Only those after this position.
+    pub after: Option<Position>,
+    /// The most reservations of the page, 1 to 100.
+    pub limit: u32,
+}
+
+/// Reads one of the reservations of [`ListReservationsByAddress`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Reservation, route = Route::Slot(self.reservation.slot()), access = Access::services(&["ui"]))]
+pub struct GetReservationByAddress {
+    pub reservation: ReservationId,
+    pub address: AddressHash,
 }
 
 /// A position in a list, comparable over all shards. Lists are in ascending order of positions.
