@@ -129,6 +129,7 @@ impl Gallery {
             ));
             if status == Status::Confirmed {
                 list.push(("Online check-in".into(), format!("/bookings/{id}/check-in?key={tag}")));
+                list.push(("Email address of a booking".into(), format!("/bookings/{id}/email?key={tag}")));
             }
             if status == Status::Held {
                 list.push(("Paying for a hold".into(), format!("/bookings/{id}/pay?key={tag}&card=refused")));

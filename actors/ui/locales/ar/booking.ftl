@@ -33,6 +33,9 @@ cancelled-by-hotel = ألغى الفندق هذا الحجز.
 cancelled-by-partner = ألغى الشريك الذي حجزت عن طريقه هذا الحجز.
 
 booking-for = باسم { $guest }
+booking-email-change = تغيير البريد الإلكتروني
+booking-email-hint = إذا كان الحجز مؤكدًا، نرسل رابطًا جديدًا إلى العنوان الجديد وتتوقف الروابط السابقة عن العمل.
+booking-email-saved = تُرسل الآن رسائل هذا الحجز إلى { $email }.
 booking-requests = طلبات خاصة:
 booking-arrival = الوصول:
 about-time = حوالي الساعة { $time }

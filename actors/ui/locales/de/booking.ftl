@@ -33,6 +33,9 @@ cancelled-by-hotel = Das Hotel hat diese Buchung storniert.
 cancelled-by-partner = Der Partner, bei dem Sie gebucht haben, hat diese Buchung storniert.
 
 booking-for = Gebucht für { $guest }
+booking-email-change = E-Mail-Adresse ändern
+booking-email-hint = Ist die Buchung bestätigt, erhält eine neue Adresse einen neuen Link, und frühere Links funktionieren nicht mehr.
+booking-email-saved = E-Mails zu dieser Buchung gehen jetzt an { $email }.
 booking-requests = Besondere Wünsche:
 booking-arrival = Ankunft:
 about-time = gegen { $time } Uhr

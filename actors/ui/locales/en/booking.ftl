@@ -33,6 +33,9 @@ cancelled-by-hotel = The hotel cancelled this booking.
 cancelled-by-partner = The partner you booked with cancelled this booking.
 
 booking-for = booked for { $guest }
+booking-email-change = Change the email address
+booking-email-hint = Once the booking is confirmed, a new address gets a new link to it, and earlier links stop working.
+booking-email-saved = Emails about this booking now go to { $email }.
 booking-requests = Special requests:
 booking-arrival = Arrival:
 about-time = about { $time }

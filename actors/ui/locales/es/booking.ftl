@@ -33,6 +33,9 @@ cancelled-by-hotel = El hotel canceló esta reserva.
 cancelled-by-partner = La agencia con la que reservó canceló esta reserva.
 
 booking-for = a nombre de { $guest }
+booking-email-change = Cambiar el correo
+booking-email-hint = Si la reserva está confirmada, la nueva dirección recibe un enlace nuevo y los anteriores dejan de funcionar.
+booking-email-saved = Los correos sobre esta reserva se envían ahora a { $email }.
 booking-requests = Peticiones especiales:
 booking-arrival = Llegada:
 about-time = hacia las { $time }

@@ -33,6 +33,9 @@ cancelled-by-hotel = L’hôtel a annulé cette réservation.
 cancelled-by-partner = Le partenaire auprès duquel vous avez réservé a annulé cette réservation.
 
 booking-for = au nom de { $guest }
+booking-email-change = Modifier l’adresse e-mail
+booking-email-hint = Si la réservation est confirmée, la nouvelle adresse reçoit un nouveau lien, et les liens précédents ne fonctionnent plus.
+booking-email-saved = Les e-mails concernant cette réservation sont désormais envoyés à { $email }.
 booking-requests = Demandes particulières :
 booking-arrival = Arrivée :
 about-time = vers { $time }

@@ -33,6 +33,9 @@ cancelled-by-hotel = ホテルがこの予約をキャンセルしました。
 cancelled-by-partner = ご予約の代理店がこの予約をキャンセルしました。
 
 booking-for = ご予約名：{ $guest }
+booking-email-change = メールアドレスを変更
+booking-email-hint = ご予約が確定している場合は新しいアドレスに新しいリンクをお送りし、以前のリンクは使えなくなります。
+booking-email-saved = このご予約に関するメールは、今後{ $email }にお送りします。
 booking-requests = ご要望：
 booking-arrival = 到着予定：
 about-time = { $time }頃

@@ -33,6 +33,9 @@ cancelled-by-hotel = O hotel cancelou esta reserva.
 cancelled-by-partner = O parceiro com quem você reservou cancelou esta reserva.
 
 booking-for = em nome de { $guest }
+booking-email-change = Alterar o e-mail
+booking-email-hint = Se a reserva estiver confirmada, o novo endereço recebe um novo link, e os anteriores deixam de funcionar.
+booking-email-saved = Os e-mails sobre esta reserva agora vão para { $email }.
 booking-requests = Pedidos especiais:
 booking-arrival = Chegada:
 about-time = por volta das { $time }

@@ -17,6 +17,7 @@ mod confirm;
 mod destinations;
 mod details;
 mod earlier;
+mod email_address;
 mod enquiry;
 mod error_page;
 mod expected;
@@ -103,6 +104,7 @@ pub(crate) fn routes(
         .at("/bookings/:reservation/guests", post(booked_rooms::name_guests))
         .at("/bookings/:reservation/change", get_and_post(change::page))
         .at("/bookings/:reservation/review", get_and_post(review::page))
+        .at("/bookings/:reservation/email", get_and_post(email_address::page))
         .at("/bookings/:reservation/links", post(links::change))
         .at("/bookings/:reservation/confirmation.pdf", get(files::confirmation))
         .at("/bookings/:reservation/receipt.pdf", get(files::receipt))
