@@ -208,6 +208,15 @@ impl PageContext {
         if self.is_link { own } else { self.referrer.as_ref().map_or("", Uri::path) }
     }
 
+    fn sign_in_address(&self) -> String {
+        let is_booking = ["/search?", "/hotels/", "/checkout", "/enquire/", "/bookings/"];
+        let back = self.way_back();
+        match self.is_link && is_booking.iter().any(|start| back.starts_with(start)) {
+            true => format!("/sign-in?next={}", super::escape(back)),
+            false => "/sign-in".to_owned(),
+        }
+    }
+
     /// A call without a token.
     pub fn anonymous(&self) -> Call {
         let call = self.caller.call();
@@ -289,6 +298,7 @@ impl PageContext {
             once: if csrf.is_empty() { String::new() } else { token::random_secret("once_") },
             flash,
             signed_in: self.session.user.is_some(),
+            sign_in: self.sign_in_address(),
             operates: self.session.user.as_ref().is_some_and(|user| user.operates),
             test: self.site.dependencies.bank.test,
             indexed: path == "/" || path.starts_with("/hotels/") || texts.paths().any(|text| text == path),

@@ -25,6 +25,8 @@ pub(crate) struct PageFrame<'a> {
     pub once: String,
     pub flash: Option<Flash>,
     pub signed_in: bool,
+    /// The address of the sign-in. During a search or a booking, it leads back to this page.
+    pub sign_in: String,
     /// The user may open `/operate`.
     pub operates: bool,
     /// The bank is in test mode.

@@ -11,7 +11,9 @@ use visitor::sign_in::{PasswordStep, SignInError};
 
 use super::passkeys::{self, Challenge};
 use crate::kit::kept::KeptForm;
-use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, template, text};
+use crate::kit::{
+    Fields, Form, FormView, Locale, PageContext, PageError, escape, local_path, template, text,
+};
 use crate::parts::sign_in::{Invited, finish, start};
 
 /// A code of an authenticator app, or a recovery code.
@@ -39,6 +41,7 @@ struct SecondStep {
 struct SignInPage<'a> {
     form: FormView,
     next: &'a str,
+    query: String,
     passkey: Option<Challenge>,
     keeps_form: bool,
 }
@@ -57,6 +60,11 @@ pub(super) fn next(fields: &Fields) -> &str {
         .path("next")
         .or(Some(fields.sealed("next")).filter(|next| next.starts_with("v4.local.")))
         .unwrap_or_default()
+}
+
+/// The query of a link that passes on the page to continue at.
+pub(super) fn query(next: &str) -> String {
+    local_path(next).map(|path| format!("?next={}", escape(path))).unwrap_or_default()
 }
 
 #[handler]
@@ -174,6 +182,7 @@ pub(super) fn restart(
 
 fn page(context: &mut PageContext, next: &str, form: FormView) -> Result<Response, PageError> {
     let keeps_form = KeptForm::open(context, next).is_some();
-    let page = SignInPage { form, next, keeps_form, passkey: passkeys::challenge(context) };
+    let page =
+        SignInPage { form, next, query: query(next), keeps_form, passkey: passkeys::challenge(context) };
     context.show_form(&text!(context.locale, "sign-in"), &page)
 }
