@@ -1,8 +1,8 @@
 //! Queries.
 
 use contracts::users::{
-    Account, FindUser, GetAccount, GetGrants, GetOwnAccount, GetPasskey, GetSecondFactor, GetUserInfo,
-    Grants, HasHadAdministrator, HasVerifiedAddress, HashPassword, InvalidField, ListAccounts,
+    Account, CheckResetLink, FindUser, GetAccount, GetGrants, GetOwnAccount, GetPasskey, GetSecondFactor,
+    GetUserInfo, Grants, HasHadAdministrator, HasVerifiedAddress, HashPassword, InvalidField, ListAccounts,
     ListAdministrators, ListPasskeys, PASSKEYS_MAX, PASSWORD_CHARS_MAX, Passkey, Refusal, SecondFactor,
     UserInfo, VerifyPassword,
 };
@@ -11,7 +11,9 @@ use domain::UserId;
 use group::View;
 use protocol::Principal;
 
+use crate::links::is_valid_reset;
 use crate::password;
+use crate::service::Users;
 use crate::state::{
     ACCOUNTS, ADDRESSES, AccountRecord, BY_CHANGE, EVERY_HOTEL, HAD_ADMINISTRATOR, NAMES_BY_HOTEL, PASSKEYS,
     USER_PASSKEYS, address_key, passkey_key, user_of,
@@ -154,6 +156,13 @@ fn has_verified_address(
     request: HasVerifiedAddress,
 ) -> Result<bool, Refusal> {
     own_account(view, caller).map(|account| account.verified && request.address.matches(&account.email))
+}
+
+#[group::handler]
+fn check_reset_link(users: &Users, view: &View<'_>, request: &CheckResetLink) -> bool {
+    let link = &request.link;
+    open_account(view, link.user)
+        .is_ok_and(|account| is_valid_reset(&users.links, link, account.epoch, view.now()))
 }
 
 #[group::handler]

@@ -17,7 +17,7 @@ impl Gallery {
             ("Sign in", "/sign-in"),
             ("Sign up", "/sign-up"),
             ("Password reset", "/password-reset"),
-            ("New password", "/reset-password?token=x"),
+            ("New password, incomplete link", "/reset-password?token=x"),
             ("Verify", "/verify-email?token=x"),
             ("Account (sign in first)", "/account"),
             ("Two-step verification (sign in first)", "/account/two-step"),

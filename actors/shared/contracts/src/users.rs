@@ -155,6 +155,13 @@ pub struct ResetPassword {
     pub password_hash: String,
 }
 
+/// Reads whether [`ResetPassword`] would accept a link.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
+#[request(reply = bool, route = Route::SINGLE, access = Access::services(&["ui"]))]
+pub struct CheckResetLink {
+    pub link: MailLink,
+}
+
 /// Changes the caller's account.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Request)]
 #[request(reply = Account, route = Route::SINGLE, access = Access::scopes(&[scope::PROFILE]))]
@@ -428,6 +435,7 @@ protocol::contract! {
         HasHadAdministrator,
         GetInvitation,
         ListAdministrators,
+        CheckResetLink,
     }
 
     /// Replies to queries.

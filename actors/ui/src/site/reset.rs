@@ -1,6 +1,6 @@
 //! Password reset by email. The response does not reveal whether the address has an account.
 
-use contracts::users::{NewPassword, PASSWORD_CHARS_MIN, PasswordResetCreate};
+use contracts::users::{CheckResetLink, NewPassword, PASSWORD_CHARS_MIN, PasswordResetCreate};
 use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
@@ -34,8 +34,7 @@ template!(ResetPage<'_>, "site/reset.html");
 pub(super) async fn send_link(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let mut form = Form::<PasswordResetCreate>::new(&context);
     let Some(PasswordResetCreate { email }) = form.submitted(&context, &fields)? else {
-        return context
-            .show_form(&text!(context.locale, "reset-title"), &LinkRequestPage { form: form.view() });
+        return request_page(&mut context, &form);
     };
     match accounts(&context).await?.request_reset(email).await {
         Ok(()) | Err(AccountError::Refused(_)) => Ok(context.redirect("/check-email/password")),
@@ -43,24 +42,36 @@ pub(super) async fn send_link(mut context: PageContext, fields: Fields) -> Resul
     }
 }
 
+fn request_page(context: &mut PageContext, form: &Form<PasswordResetCreate>) -> Result<Response, PageError> {
+    context.show_form(&text!(context.locale, "reset-title"), &LinkRequestPage { form: form.view() })
+}
+
+/// A link that cannot set a password shows the form that requests a new one.
 #[handler]
 pub(super) async fn reset(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let mut form = Form::<Reset>::new(&context);
     let locale = context.locale;
     let token = &fields.one::<super::sign_in::Sealed, String>("token").unwrap_or_default();
     let submitted = form.submitted(&context, &fields)?;
-    if let Some((link, Reset { password })) = open_link(&context, token, &mut form).zip(submitted) {
-        match accounts(&context).await?.reset_password(link, password).await {
+    let mut request = Form::<PasswordResetCreate>::new(&context);
+    let Some(link) = open_link(&context, token, &mut request) else {
+        return request_page(&mut context, &request);
+    };
+    let is_valid = match submitted {
+        Some(Reset { password }) => match accounts(&context).await?.reset_password(link, password).await {
             Ok(()) => {
                 // The reset has ended all sessions of the account, also the one in this browser.
                 context.end_visit().await;
                 return Ok(context.redirect_with("/sign-in", "", text!(locale, "reset-done")));
             }
-            Err(AccountError::Refused(_)) => {
-                form.fail(text!(locale, "mail-link-invalid"), text!(locale, "mail-link-invalid-reset"));
-            }
+            Err(AccountError::Refused(_)) => false,
             Err(error) => return Err(error.into()),
-        }
+        },
+        None => context.find(&context.as_ui().await?, CheckResetLink { link }).await?,
+    };
+    if !is_valid {
+        request.fail(text!(locale, "mail-link-invalid"), text!(locale, "mail-link-invalid-reset"));
+        return request_page(&mut context, &request);
     }
     let page = ResetPage { form: form.view(), token, password_min: PASSWORD_CHARS_MIN };
     context.show_form(&text!(locale, "reset-choose"), &page)

@@ -1,14 +1,14 @@
 //! Password reset by mail.
 
 use contracts::events::SecurityKind;
-use contracts::users::{Account, MailLink, Refusal, RequestPasswordReset, ResetPassword, Roles};
+use contracts::users::{Account, Refusal, RequestPasswordReset, ResetPassword, Roles};
 
 use super::{
     RESET_SECS, account_by_email, check_hash, notify, open_account, passkey, record_own, revoke_sessions,
     save,
 };
 use crate::Turn;
-use crate::links::{reset_parts, tag};
+use crate::links::is_valid_reset;
 use crate::service::{Effect, Notice, Users};
 use crate::state::{MailKind, USER_PASSKEYS, address_key};
 
@@ -35,8 +35,7 @@ fn reset_password(turn: &mut Turn<'_>, users: &Users, request: ResetPassword) ->
     let ResetPassword { link, password_hash } = request;
     check_hash(&password_hash)?;
     let mut account = open_account(turn, link.user).map_err(|_| Refusal::BadLink)?;
-    let expected = tag(&users.links, &reset_parts(link.user, link.until, account.epoch));
-    if link.until <= turn.now() || MailLink::tag_hash(&expected) != link.tag_hash {
+    if !is_valid_reset(&users.links, &link, account.epoch, turn.now()) {
         return Err(Refusal::BadLink);
     }
     account.password_hash = password_hash;

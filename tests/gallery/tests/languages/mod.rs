@@ -137,6 +137,8 @@ mod with_tools {
         site.as_administrator(SetRoles { email: OWNER.into(), roles, kept_hotels: Vec::new(), expect: None })
             .await;
         site.as_ui(RequestPasswordReset { email: OWNER.into() }).await;
+        let reset = read_mails(site.mails()).iter().find_map(|mail| mail.link("/reset-password?"));
+        of_guests.push(reset.expect("a mail with the link"));
         of_guests.extend(steps::start_payments(&site, &mut crawler, &mut guest).await);
         crawler.crawl(&mut guest, &of_guests).await;
         owner.cookie = None;
