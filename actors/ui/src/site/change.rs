@@ -3,10 +3,10 @@
 //! With `room` in its address, the page changes only the room with that number.
 
 use contracts::reservations::{
-    CHANGE_OFFER_CHARS_MAX, ChangeStatus, ChangeStay, FolioItem, GetOffers, Quote, Refusal, Reservation,
-    Status, Stay, StayChange, TimelineEvent, WithdrawChange,
+    CHANGE_OFFER_CHARS_MAX, ChangeStatus, ChangeStay, ExtraChoice, FolioItem, GetOffers, Quote, Refusal,
+    Reservation, Status, Stay, StayChange, TimelineEvent, WithdrawChange,
 };
-use domain::{Money, StayDates};
+use domain::{Extra, Money, StayDates};
 use group::Failure;
 use input::{Input, Text};
 use poem::{Response, handler};
@@ -49,6 +49,8 @@ struct ChangePage {
     rule: &'static str,
     search: SearchForm,
     extras: Vec<ExtraField>,
+    /// The quantities in these fields, while they follow the party.
+    untouched: Option<String>,
     priced: String,
     offers: Vec<OfferCard>,
     can_keep_price: bool,
@@ -131,16 +133,10 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         Some(room) => room_form(&context, &fields, quote, room),
         None => SearchForm::of_stay(&fields, quote, &quote.children, now, locale),
     };
-    let price_list = &hotel.profile.extras;
-    let booked = quote.current_extras();
-    let guests = search.guests.into();
-    // Extras that the guest has not touched follow the party.
-    let chosen = extras::chosen(&fields, price_list, &booked, guests)
-        .filter(|_| !extras::are_as_booked(&fields, price_list, &booked));
+    let guests = u32::from(search.guests);
     let most = guests.max(quote.guests);
-    // They belong to the whole booking.
-    let extras = if room.is_some() { Vec::new() } else { hotel.extra_fields(quote, chosen.as_deref(), most) };
-    let priced = extras.iter().fold(search.query(), |query, extra| format!("{query}&{}", extra.quantity));
+    let chosen = chosen_extras(&fields, &hotel, quote, guests).filter(|_| room.is_none());
+    let priced = format!("{}&{}", search.query(), chosen.as_deref().map(quantities).unwrap_or_default());
     if context.is_posted() {
         let address = format!("{href}/change?{}", query(&fields));
         let Some(choice) = posted.filter(|choice| choice.offer.is_some()) else {
@@ -154,17 +150,19 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     form.restore(&context, &fields);
     let mut offers = Vec::new();
     let mut notice = None;
+    let mut shown = chosen.clone();
     if let Some(stay) = search.stay.filter(|_| search.is_valid()) {
         let request = GetOffers {
             children: Some(search.children.clone()),
             change_of: Some(booking.id),
-            extras: chosen.filter(|_| room.is_none()),
+            extras: chosen.clone(),
             changed_room: room.map(|room| room.number),
             ..GetOffers::new(booking.hotel, stay, guests, search.rooms.into())
         };
         match context.attempt(&opened.call, request).await? {
             Ok(reply) => {
                 for offer in reply.offers {
+                    shown.get_or_insert_with(|| choices_of(&offer.quote));
                     match change_offers::view(&context, &opened, &hotel, offer.quote).await? {
                         Ok(view) => offers.push(view),
                         Err(refusal) => notice = Some(wording::for_guests(context.locale, &refusal)),
@@ -174,6 +172,9 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
             Err(refusal) => notice = Some(wording::for_guests(context.locale, &refusal)),
         }
     }
+    // They belong to the whole booking.
+    let extras = if room.is_some() { Vec::new() } else { hotel.extra_fields(quote, shown.as_deref(), most) };
+    let untouched = extras.iter().map(|extra| extra.quantity.to_string()).collect::<Vec<_>>().join(",");
     let stay = StaySummary::booked(booking, &hotel, locale, now);
     let is_refused = offers.is_empty() || notice.is_some() || !form.is_valid();
     let can_ask = opened.visitor != Visitor::Staff && search.is_valid();
@@ -187,6 +188,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         rule: rule(booking, room, opened.visitor, now),
         search,
         extras,
+        untouched: chosen.is_none().then_some(untouched),
         priced,
         can_keep_price: offers.iter().any(|offer| offer.can_keep_price),
         keeps_price: fields.has("keep_price"),
@@ -194,6 +196,28 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         notice,
     };
     context.show_form(&text!(locale, if room.is_some() { "room-change" } else { "change-title" }), &view)
+}
+
+/// The extras that the guest has chosen. `None` until a field differs from the one that was shown: they then follow the party.
+fn chosen_extras(
+    fields: &Fields,
+    hotel: &HotelView,
+    booked: &Quote,
+    guests: u32,
+) -> Option<Vec<ExtraChoice>> {
+    let typed = |extra: &ExtraField| fields.one::<Text<1, 10>, String>(&extra.name).unwrap_or_default();
+    let typed = hotel.extra_fields(booked, None, guests).iter().map(typed).collect::<Vec<_>>().join(",");
+    let is_touched = fields.one::<Text<1, 4_000>, String>("untouched") != Some(typed);
+    extras::chosen(fields, &hotel.profile.extras, &booked.current_extras(), guests).filter(|_| is_touched)
+}
+
+fn choices_of(quote: &Quote) -> Vec<ExtraChoice> {
+    let choice = |(extra, quantity): (&Extra, u32)| ExtraChoice { extra: extra.id, quantity: Some(quantity) };
+    quote.current_extras().into_iter().map(choice).collect()
+}
+
+fn quantities(chosen: &[ExtraChoice]) -> String {
+    chosen.iter().map(|choice| choice.quantity.unwrap_or(0).to_string()).collect::<Vec<_>>().join(",")
 }
 
 /// The fields that the guest has filled in, as the parameters of this page.
