@@ -39,7 +39,7 @@ export async function guests(page, { desk, day, press, advance }) {
   await advance(`${day(1)}T10:00:00Z`);
   const phone = (await browser({ viewport: { width: 390, height: 800 } }, `${process.env.PROFILE}-guest`)).page;
   await phone.goto(await mailed("fiona@guest.example", `/bookings/${family.split("/").pop()}/check-in`));
-  for (const [name, done] of [["Fiona", "go on with the next room"], ["Finn", "The hotel has your details"]]) {
+  for (const [name, done] of [["Fiona", "go on with the next room"], ["Finn", "the details of 2 of 4 guests"]]) {
     await fill(phone, { "Given names": name, "Family name": "Family", "Date of birth": "1985-04-02", "Street and number": "Hafenstraße 1", "Town or city": "Kiel" });
     for (const id of ["nationality", "home-country"]) await phone.locator(`#f-people-0-${id}`).selectOption("Germany");
     if (name === "Fiona") await shoot(phone, "check-in");
