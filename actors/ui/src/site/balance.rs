@@ -54,6 +54,11 @@ fn payable(booking: &Reservation) -> Option<Money> {
         .then(|| Money::new(due.min(*limits.end()), booking.currency))
 }
 
+/// Whether a refund would go to a card. Staff pays out all other money.
+pub(super) fn is_paid_by_card(booking: &Reservation) -> bool {
+    booking.accepted_payments().all(|payment| payment.is_at_bank()) && booking.folio.paid_elsewhere() == 0
+}
+
 fn is_charging(booking: &Reservation) -> bool {
     matches!(booking.dues.collection, Some(Collection::Charging { .. }))
 }

@@ -1,12 +1,12 @@
 //! Cancelling a booking. The refund, or the fee that is still to pay, is shown first.
 
-use contracts::reservations::{Cancel, FolioItem, Refusal, Reservation, Status};
+use contracts::reservations::{Cancel, Refusal, Reservation, State, Status};
 use domain::Currency;
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::expected;
-use super::lookup::{self, OpenedBooking, Visitor};
+use super::lookup::{self, Visitor};
+use super::{balance, expected};
 use crate::kit::{Fields, FormView, Locale, PageContext, PageError, format, template, text};
 use crate::parts::view::StaySummary;
 
@@ -43,10 +43,19 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         return Ok(context.redirect(&href));
     }
     let by_staff = opened.visitor == Visitor::Staff;
-    // When the hotel cancels, it keeps nothing.
-    let refund = if by_staff { booking.refund_with(0) } else { booking.refund_at(now).amount };
+    let cancel = Cancel {
+        reservation: booking.id,
+        expect: Some(booking.version),
+        penalty: None,
+        refunds_at_day_end: false,
+    };
+    let cancelled = match context.preview(&opened.call, cancel.clone()).await? {
+        Ok(cancelled) => cancelled,
+        Err(refusal) => return Ok(refused(&mut context, &href, &refusal)),
+    };
+    let refund = if let State::Cancelled { refund, .. } = cancelled.state { refund } else { 0 };
     let paid = booking.paid();
-    let owed = owed(&opened, now);
+    let owed = cancelled.totals().due_for_stay;
     let is_on_credit = booking.is_on_credit();
     // The refund alone would not do: it is 0 both for a hold and for a non-refundable booking that another tab has paid.
     let expected = format!("{paid}_{}", refund - owed);
@@ -55,18 +64,10 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
             let title = if is_on_credit { "failed-amount" } else { "cancel-refund-changed" };
             return Ok(expected::retry(&mut context, title, "cancel-refund-changed-text"));
         }
-        let cancel = Cancel {
-            reservation: booking.id,
-            expect: Some(booking.version),
-            penalty: None,
-            refunds_at_day_end: false,
-        };
-        match context.attempt(&opened.call, cancel).await? {
-            Ok(_) => {}
-            Err(Refusal::Changed) => context.flash("heed", text!(locale, "cancel-changed")),
-            Err(refusal) => context.flash("failed", wording::for_guests(context.locale, &refusal)),
-        }
-        return Ok(context.redirect(&href));
+        return Ok(match context.attempt(&opened.call, cancel).await? {
+            Ok(_) => context.redirect(&href),
+            Err(refusal) => refused(&mut context, &href, &refusal),
+        });
     }
     let hotel = lookup::hotel(&mut context, booking.hotel).await?;
     let quote = booking.fee_quote();
@@ -77,7 +78,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         _ if by_staff => text!(locale, "cancel-staff-text"),
         (_, Some(until)) => {
             let key = match until >= now {
-                true if refund == 0 => "terms-free",
+                true if refund == 0 || !balance::is_paid_by_card(booking) => "terms-free",
                 true => "cancel-free-until",
                 false => "cancel-was-free-until",
             };
@@ -103,12 +104,11 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     context.show_form(&text!(locale, "cancel-title"), &view)
 }
 
-/// The fees that are not paid if this visitor cancels, in minor units.
-fn owed(opened: &OpenedBooking, now: protocol::Timestamp) -> i64 {
-    let booking = &opened.reservation;
-    let is_free = opened.visitor == Visitor::Staff || booking.is_billed_to_company();
-    let fee = if is_free { 0 } else { booking.penalty_at(now) };
-    (booking.folio.sum_of_guests(FolioItem::is_fee) + fee - booking.paid()).max(0)
+fn refused(context: &mut PageContext, href: &str, refusal: &Refusal) -> Response {
+    match refusal {
+        Refusal::Changed => context.redirect_with(href, "heed", text!(context.locale, "cancel-changed")),
+        _ => context.redirect_with(href, "failed", wording::for_guests(context.locale, refusal)),
+    }
 }
 
 /// How an amount is collected that a cancellation makes due at once.

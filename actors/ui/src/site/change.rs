@@ -314,7 +314,11 @@ fn rule(
         Visitor::Staff if booking.is_on_credit() => "change-rule-staff-later",
         Visitor::Staff => "change-rule-staff",
         Visitor::Owner | Visitor::Bearer if !is_free => "change-rule-late",
-        Visitor::Owner | Visitor::Bearer if booking.is_on_credit() => "change-rule-later",
+        Visitor::Owner | Visitor::Bearer
+            if booking.is_on_credit() || !super::balance::is_paid_by_card(booking) =>
+        {
+            "change-rule-later"
+        }
         Visitor::Owner | Visitor::Bearer => "change-rule-free",
     }
 }
