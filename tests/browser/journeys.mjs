@@ -14,6 +14,7 @@ import { family } from "./family.mjs";
 import { firstScreen } from "./first-screen.mjs";
 import { inn } from "./inn.mjs";
 import { mistakes } from "./mistakes.mjs";
+import { notices } from "./notices.mjs";
 import { oneForm } from "./one-form.mjs";
 import { phone } from "./phone.mjs";
 import { reference } from "./reference.mjs";
@@ -24,7 +25,7 @@ import { wedding } from "./wedding.mjs";
 import { week } from "./week.mjs";
 
 const { SCREENSHOTS } = process.env;
-const journeys = { ...account, ...booking, ...history, ...live, ...operator, channelManager, day, desk, family, firstScreen, inn, mistakes, oneForm, phone, reference, selling, site, tour, wedding, week };
+const journeys = { ...account, ...booking, ...history, ...live, ...operator, channelManager, day, desk, family, firstScreen, inn, mistakes, notices, oneForm, phone, reference, selling, site, tour, wedding, week };
 
 const [, , name] = process.argv;
 try {

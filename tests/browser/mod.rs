@@ -151,6 +151,11 @@ async fn a_receptionist_puts_mistakes_right() {
     play_in(TestServer::plan().hotels(vec![]), "mistakes", "").await;
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn every_kind_of_message_is_in_view_and_has_the_focus() {
+    play_in(TestServer::plan().hotels(vec![]), "notices", "").await;
+}
+
 /// A hotel's first day, from an empty server on, without the API and the command line.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_hotel_is_set_up_and_has_its_first_day() {

@@ -1,6 +1,6 @@
 //! Choosing a hotel: places, filters, prices by date, and reviews.
 
-use contracts::reservations::Status;
+use contracts::reservations::{GetManagedHotel, Precondition, PutHotel, Status};
 use poem::http::StatusCode;
 
 use crate::browser::{Browser, Seen, assert_well_formed, escape};
@@ -48,6 +48,29 @@ async fn other_places_are_proposed_and_a_misspelled_one_is_not_guessed() {
         assert!(page.body.contains("We could not find this place"), "{}", page.body);
         assert!(!page.body.contains("Did you mean"), "{}", page.body);
     }
+}
+
+#[tokio::test]
+async fn a_result_names_no_breakfast_that_its_rate_lacks() {
+    let site = Site::start().await;
+    let managed = site.as_administrator(GetManagedHotel { hotel: gallery::hotel(8) }).await;
+    let (mut hotel, expect) = (managed.hotel, Precondition::Version(managed.version));
+    for plan in hotel.room_types.iter_mut().flat_map(|room| &mut room.rate_plans) {
+        plan.meal_plan = None;
+    }
+    site.as_administrator(PutHotel { hotel, expect, rooms: Vec::new() }).await;
+    let page = site.browser().get("/search?city=Lisbon").await;
+    assert!(page.has("Casa da Graça") && !page.has("<bdi>Breakfast"), "{}", page.body);
+}
+
+#[tokio::test]
+async fn italian_has_no_article_before_a_weekday() {
+    let site = Site::start().await;
+    let mut browser = Browser { language: "it", ..site.browser() };
+    let hotel = browser.get(&format!("/hotels/{}", gallery::hotel(0))).await;
+    let checkout = browser.get(&format!("/checkout?offer={}", hotel.hidden("offer"))).await;
+    assert!(checkout.has(" di ven ") || checkout.has(" da ven "), "{}", checkout.body);
+    assert!(!checkout.has("l ven "), "{}", checkout.body);
 }
 
 #[tokio::test]

@@ -1,0 +1,69 @@
+//! A limit of unpaid rooms, which asks for a card or a payment, is known before the guest fills in the checkout.
+
+use contracts::reservations::{Configure, GetManagedHotel, Precondition, PutHotel, Settings};
+use domain::{PaymentDue, PaymentTerms};
+use protocol::Slot;
+
+use crate::browser::{Browser, Seen};
+use crate::desk_booking::{open, submit};
+use crate::site::Site;
+
+const GUEST: [(&str, &str); 3] =
+    [("name", "Ada"), ("email", "ada@guest.example"), ("payment_method", "pm_card_visa")];
+
+async fn configure(site: &Site, settings: Settings) {
+    site.as_administrator(Configure { slot: Slot::default(), settings }).await;
+}
+
+fn all_need_a_card() -> Settings {
+    Settings { unguaranteed_rooms_percent: 0, ..Settings::default() }
+}
+
+/// The checkout of a rate that is paid at the hotel.
+async fn checkout(site: &Site, browser: &mut Browser) -> Seen {
+    let managed = site.as_administrator(GetManagedHotel { hotel: gallery::hotel(0) }).await;
+    let (mut hotel, expect) = (managed.hotel, Precondition::Version(managed.version));
+    hotel.room_types[0].rate_plans[0].payment =
+        PaymentTerms { due: PaymentDue::AtHotel, ..PaymentTerms::default() };
+    site.as_administrator(PutHotel { hotel, expect, rooms: Vec::new() }).await;
+    let page = open(browser, &format!("/hotels/{}", gallery::hotel(0))).await;
+    assert!(page.has("Pay at the hotel") && !page.has("no card"), "only the checkout knows: {}", page.body);
+    open(browser, &format!("/checkout?offer={}", page.hidden("offer"))).await
+}
+
+#[tokio::test]
+async fn the_checkout_asks_for_the_card_or_the_payment_that_a_limit_needs() {
+    let of_guest = Settings { guest_unpaid_room_nights_max: 1, ..Settings::default() };
+    for (settings, demand, button, next) in [
+        (all_need_a_card(), "the hotel needs a card", "Book now, pay later", "We have sent a six-digit code"),
+        (of_guest, "Please pay for this booking now", "Book and pay €", "is confirmed"),
+    ] {
+        let site = Site::start().await;
+        configure(&site, settings).await;
+        let mut browser = site.browser();
+        let page = checkout(&site, &mut browser).await;
+        assert!(page.has(demand) && page.has(button) && !page.has("No card is needed"), "{}", page.body);
+        assert_eq!(site.bookings_made().await, 0);
+        let after = submit(&mut browser, &page.body, "/checkout/book", &GUEST).await;
+        assert!(after.has(next), "{}", after.body);
+    }
+}
+
+#[tokio::test]
+async fn a_limit_that_is_reached_during_the_checkout_is_explained_before_the_code() {
+    let site = Site::start().await;
+    let mut browser = site.browser();
+    let page = checkout(&site, &mut browser).await;
+    assert!(page.has("No card is needed"), "{}", page.body);
+    configure(&site, all_need_a_card()).await;
+    let after = submit(&mut browser, &page.body, "/checkout/book", &GUEST[..2]).await;
+    assert!(after.has("the hotel needs a card"), "{}", after.body);
+}
+
+#[tokio::test]
+async fn without_a_bank_the_checkout_begins_with_the_refusal() {
+    let site = Site::start().await.without_bank().await;
+    configure(&site, all_need_a_card()).await;
+    let page = checkout(&site, &mut site.browser()).await;
+    assert!(page.has("cannot be made online") && page.has("Send an enquiry"), "{}", page.body);
+}

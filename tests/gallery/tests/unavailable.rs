@@ -1,0 +1,158 @@
+//! Stays that cannot be booked: the reason, and the nearest dates that can.
+
+use contracts::reservations::{CalendarChange, GetHotel, Nights, RestrictionsChange, SetCalendar};
+use domain::{Date, RoomType};
+use gallery::STAFF_EMAIL;
+
+use crate::browser::{Seen, escape};
+use crate::desk_booking::open;
+use crate::site::{Site, TODAY};
+use crate::steps::{book, sign_in};
+
+/// Monday, 14 April 2025.
+const DAY: Date = Date(TODAY.0 + 42);
+
+/// Changes so many nights from [`DAY`] on, in all room types of the first hotel.
+async fn change_calendar(site: &Site, nights: i32, change: impl Fn(&RoomType) -> CalendarChange) {
+    let hotel = site.as_administrator(GetHotel { hotel: gallery::hotel(0) }).await;
+    let nights = Nights { from: DAY, to: DAY.plus_days(nights - 1) };
+    for room in &hotel.room_types {
+        site.as_administrator(SetCalendar::one(hotel.id, room.id, nights, change(room))).await;
+    }
+}
+
+fn of_all_rates(room: &RoomType, own: RestrictionsChange) -> CalendarChange {
+    let restrictions = room.rate_plans.iter().map(|plan| (plan.id, own)).collect();
+    CalendarChange { restrictions, ..CalendarChange::default() }
+}
+
+/// The parameters of a stay, in days from [`DAY`].
+fn dates(from: i32, to: i32) -> String {
+    format!("check_in={}&check_out={}", DAY.plus_days(from), DAY.plus_days(to))
+}
+
+fn hotel_page(query: &str) -> String {
+    format!("/hotels/{}?{query}", gallery::hotel(0))
+}
+
+/// The stays that the page's buttons select.
+fn selectable_stays(page: &Seen) -> Vec<String> {
+    let values = page.body.split("name=\"set\" value=\"").skip(1).filter_map(|rest| rest.split('"').next());
+    values.filter(|value| value.starts_with("check_in=")).map(|value| value.replace("&amp;", "&")).collect()
+}
+
+#[tokio::test]
+async fn the_hotels_page_gives_the_reason_and_the_nearest_dates_that_have_offers() {
+    let none = RestrictionsChange::default();
+    let table: [(_, _, &[(i32, i32)]); 5] = [
+        (
+            RestrictionsChange { min_stay: Some(3), ..none },
+            "the minimum stay is 3 nights",
+            &[(-1, 1), (0, 3), (1, 3)],
+        ),
+        (
+            RestrictionsChange { max_stay: Some(1), ..none },
+            "the maximum stay is 1 night",
+            &[(-1, 1), (0, 1), (1, 3)],
+        ),
+        (
+            RestrictionsChange { closed_to_arrival: Some(true), ..none },
+            "cannot arrive on Mon, 14 Apr",
+            &[(-1, 1), (1, 3)],
+        ),
+        (
+            RestrictionsChange { closed: Some(true), ..none },
+            "for the night of Mon, 14 Apr",
+            &[(-2, 0), (1, 3)],
+        ),
+        (none, "sold out", &[(-2, 0), (1, 3)]),
+    ];
+    for (restriction, reason, nearest) in table {
+        let site = Site::start().await;
+        let rooms = (restriction == none).then_some(Some(0));
+        change_calendar(&site, 1, |room| CalendarChange { rooms, ..of_all_rates(room, restriction) }).await;
+        let mut browser = site.browser();
+        let page = open(&mut browser, &hotel_page(&dates(0, 2))).await;
+        assert!(page.has(reason) && page.has("sold out") == rooms.is_some(), "{reason}: {}", page.body);
+        let expected: Vec<_> = nearest.iter().map(|(from, to)| dates(*from, *to)).collect();
+        assert_eq!(selectable_stays(&page), expected, "{reason}");
+        for stay in expected {
+            let chosen = browser.get(&hotel_page(&format!("set={}", escape(&stay)))).await;
+            assert!(browser.follow(&chosen).await.has("name=\"offer\""), "{reason}: {stay}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn an_empty_hotel_is_never_sold_out() {
+    let site = Site::start().await;
+    let mut browser = site.browser();
+    let yesterday = format!("check_in={}&check_out={TODAY}", TODAY.plus_days(-1));
+    for (query, reason) in [
+        (yesterday.as_str(), "in the past"),
+        ("guests=9&rooms=9", "Not enough suitable rooms"),
+        ("guests=5", "The largest room at this hotel sleeps 4."),
+    ] {
+        let page = open(&mut browser, &hotel_page(query)).await;
+        assert!(page.has(reason) && !page.has("sold out"), "{query}: {}", page.body);
+    }
+}
+
+#[tokio::test]
+async fn a_guest_who_holds_the_last_room_is_led_to_her_booking() {
+    let site = Site::start().await;
+    let (mut guest, mut other) = (site.browser(), site.browser());
+    // Only the family room is large enough.
+    let path = hotel_page(&format!("{}&guests=4", dates(0, 2)));
+    let offer = guest.get(&path).await.hidden("offer");
+    let checkout = open(&mut guest, &format!("/checkout?offer={offer}")).await;
+    let late = open(&mut other, &format!("/checkout?offer={offer}")).await;
+    let paying = book(&mut guest, &checkout, "Ada", "a@b.example", "pm_card_visa_chargeDeclined").await;
+    let link = format!("href=\"{}\"", paying.location.trim_end_matches("/paying"));
+    let page = open(&mut guest, &path).await;
+    assert!(page.has("You are holding") && page.has(&link) && !page.has("sold out"), "{}", page.body);
+
+    let lost = book(&mut other, &late, "Bo", "b@b.example", "pm_card_visa").await;
+    assert!(!lost.location.contains('#'), "a browser would scroll past the message: {}", lost.location);
+    let page = other.follow(&lost).await;
+    assert!(page.has("sold out") && page.has("Nothing was charged.") && !page.has(&link), "{}", page.body);
+    assert!(!page.has("Here are the rooms"), "there are none");
+}
+
+#[tokio::test]
+async fn the_calendar_offers_only_the_departures_that_have_offers() {
+    let site = Site::start().await;
+    let limits = RestrictionsChange { min_stay: Some(2), max_stay: Some(4), ..RestrictionsChange::default() };
+    change_calendar(&site, 1, |room| of_all_rates(room, limits)).await;
+    let page = open(&mut site.browser(), &hotel_page(&format!("arrival={DAY}"))).await;
+    assert_eq!(selectable_stays(&page), [dates(0, 2), dates(0, 3), dates(0, 4)]);
+    assert!(page.has("minimum stay is 2 nights") && page.has("maximum stay is 4 nights"), "{}", page.body);
+
+    change_calendar(&site, 1, |_| CalendarChange { closed_to_arrival: Some(true), ..Default::default() })
+        .await;
+    let page = open(&mut site.browser(), &hotel_page(&format!("arrival={DAY}"))).await;
+    assert!(selectable_stays(&page).is_empty() && page.has("cannot arrive on Mon, 14 Apr"), "{}", page.body);
+}
+
+#[tokio::test]
+async fn the_desk_gives_the_reason_and_the_nearest_dates() {
+    let site = Site::start().await;
+    change_calendar(&site, 1, |_| CalendarChange { min_stay: Some(3), ..CalendarChange::default() }).await;
+    let (mut staff, path) = (site.browser(), format!("/desk/{}/new?{}", gallery::hotel(0), dates(0, 2)));
+    sign_in(&mut staff, STAFF_EMAIL, &path).await;
+    let page = open(&mut staff, &path).await;
+    assert!(
+        page.has("the minimum stay is 3 nights") && page.has("Mon 14 Apr to Thu 17 Apr"),
+        "{}",
+        page.body
+    );
+}
+
+#[tokio::test]
+async fn no_search_offers_a_past_date() {
+    let site = Site::start().await;
+    for path in ["/", "/search?city=Paris", &hotel_page("")] {
+        let page = site.browser().get(path).await;
+        assert!(page.has(&format!("min=\"{TODAY}\"")), "{path}: {}", page.body);
+    }
+}
