@@ -145,6 +145,9 @@ async fn a_price_and_a_refund_have_to_be_those_that_the_guest_was_told() {
     let stay = Stay::from_day(30, 2);
     let river = server.hotel_id("river").await;
     let dates = json!({ "hotel_id": river, "check_in": stay.check_in, "check_out": stay.check_out });
+    let mut crowd = dates.clone();
+    crowd["guests"] = 20.into();
+    assert_eq!(done(&caller, "list_offers", crowd).await["unavailable"]["reason"], "too_many_guests");
     let offers = done(&caller, "list_offers", dates).await;
     let offer =
         offers["offers"].as_array().unwrap().iter().find(|offer| text(&offer["name"]).contains("Flexible"));

@@ -125,5 +125,6 @@ mod till;
 mod tourist_tax;
 mod transfer;
 mod transfer_books;
+mod unavailable;
 mod unpaid;
 mod unpaid_nights;

@@ -135,17 +135,13 @@ async fn the_calendar_offers_only_the_departures_that_have_offers() {
 }
 
 #[tokio::test]
-async fn the_desk_gives_the_reason_and_the_nearest_dates() {
+async fn the_desk_gives_the_reason() {
     let site = Site::start().await;
     change_calendar(&site, 1, |_| CalendarChange { min_stay: Some(3), ..CalendarChange::default() }).await;
     let (mut staff, path) = (site.browser(), format!("/desk/{}/new?{}", gallery::hotel(0), dates(0, 2)));
     sign_in(&mut staff, STAFF_EMAIL, &path).await;
     let page = open(&mut staff, &path).await;
-    assert!(
-        page.has("the minimum stay is 3 nights") && page.has("Mon 14 Apr to Thu 17 Apr"),
-        "{}",
-        page.body
-    );
+    assert!(page.has("the minimum stay is 3 nights"), "{}", page.body);
 }
 
 #[tokio::test]

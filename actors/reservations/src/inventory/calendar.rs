@@ -126,18 +126,12 @@ impl Calendar {
         if let Some(night) = stay.nights().find(|night| self.restrictions(plan, *night).closed) {
             return Err(Refusal::StopSell { night });
         }
-        let day = stay.check_in();
-        let last = stay.check_out();
-        let arrival = self.restrictions(plan, day);
-        let departure = self.restrictions(plan, last);
-        let restriction = match DayRestrictions::obstacles(stay, arrival, departure).next() {
-            None => return Ok(()),
-            Some(Obstacle::Arrival | Obstacle::Window) => Restriction::ClosedToArrival { day },
-            Some(Obstacle::Departure) => Restriction::ClosedToDeparture { day: last },
-            Some(Obstacle::TooShort) => Restriction::MinStay { day, nights: arrival.min_stay },
-            Some(Obstacle::TooLong) => Restriction::MaxStay { day, nights: arrival.max_stay.unwrap_or(0) },
-        };
-        Err(Refusal::Restricted { restriction })
+        let arrival = self.restrictions(plan, stay.check_in());
+        let departure = self.restrictions(plan, stay.check_out());
+        match DayRestrictions::obstacles(stay, arrival, departure).next() {
+            None => Ok(()),
+            Some(obstacle) => Err(Refusal::Restricted { restriction: restriction(obstacle, stay, arrival) }),
+        }
     }
 
     /// Takes rooms for all nights of a stay, or releases them if `rooms` is negative.
@@ -200,6 +194,17 @@ impl Calendar {
         turn.note(update);
         let nights = Nights { from: stay.check_in(), to: stay.check_out().plus_days(-1) };
         ari_watch::nights_changed(turn, hotel, self.room_type, nights);
+    }
+}
+
+/// The restriction behind an obstacle. `arrival` has the restrictions of the check-in date.
+pub(crate) fn restriction(obstacle: Obstacle, stay: StayDates, arrival: DayRestrictions) -> Restriction {
+    let day = stay.check_in();
+    match obstacle {
+        Obstacle::Arrival | Obstacle::Window => Restriction::ClosedToArrival { day },
+        Obstacle::Departure => Restriction::ClosedToDeparture { day: stay.check_out() },
+        Obstacle::TooShort => Restriction::MinStay { day, nights: arrival.min_stay },
+        Obstacle::TooLong => Restriction::MaxStay { day, nights: arrival.max_stay.unwrap_or(0) },
     }
 }
 

@@ -110,6 +110,7 @@ mod timeline;
 mod totals;
 mod transfer;
 mod translated;
+mod unavailable;
 mod write_off;
 
 pub use address::*;
@@ -216,6 +217,7 @@ pub use text_field::*;
 pub use timeline::*;
 pub use totals::*;
 pub use transfer::*;
+pub use unavailable::*;
 pub use write_off::*;
 
 pub use domain::party::{CHILD_AGE_MAX, PartyError, ROOMS_MAX, check_children, check_party, default_guests};
@@ -510,6 +512,7 @@ protocol::contract! {
         ListDoorAccess,
         ListReservationsByAddress,
         GetReservationByAddress,
+        TryOtherDates,
     }
 
     /// The replies to queries.
@@ -604,5 +607,6 @@ protocol::contract! {
         MinibarStays(Vec<MinibarStay>),
         FolioLine(ListedLine),
         DoorAccess(Vec<StayProgress>),
+        TriedStays(Vec<TriedStay>),
     }
 }

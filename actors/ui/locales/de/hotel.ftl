@@ -56,9 +56,9 @@ policy-person-tax-age = frei für Kinder unter { $age } Jahren
 hotel-inactive = Dieses Hotel nimmt zurzeit keine Buchungen an
 hotel-inactive-text = Bitte wählen Sie ein anderes Hotel.
 hotel-too-small = Kein Zimmer ist groß genug
-hotel-too-small-text = Das größte Zimmer dieses Hotels ist für { $sleeps } Personen. Bitte suchen Sie nach mehreren Zimmern.
 hotel-full = Zu diesen Terminen sind keine Zimmer frei
-hotel-full-text = Jedes Zimmer ist in mindestens einer der Nächte ausgebucht. Bitte versuchen Sie es mit anderen Terminen.
+hotel-not-bookable = Dieser Aufenthalt ist nicht buchbar
+hotel-nearest = Diese Termine sind buchbar:
 hotel-group-full = Für die Gruppe ist zu diesen Terminen kein Zimmer mehr frei
 hotel-group-full-text = Versuchen Sie andere Termine, oder entfernen Sie den Code, um die übrigen Zimmer des Hotels zu sehen.
 

@@ -57,9 +57,9 @@ policy-person-tax-age = free for children under { $age }
 hotel-inactive = This hotel is currently not taking bookings
 hotel-inactive-text = Please choose another hotel.
 hotel-too-small = No room is large enough
-hotel-too-small-text = The largest room at this hotel sleeps { $sleeps }. Try searching for more rooms.
 hotel-full = No rooms available on these dates
-hotel-full-text = Every room is sold out for at least one of the nights. Please try other dates.
+hotel-not-bookable = This stay cannot be booked
+hotel-nearest = These dates are available:
 hotel-group-full = The group has no rooms left on these dates
 hotel-group-full-text = Try other dates, or remove the code to see the hotel’s other rooms.
 

@@ -56,9 +56,9 @@ policy-person-tax-age = gratis para menores de { $age } años
 hotel-inactive = Este hotel no acepta reservas por el momento
 hotel-inactive-text = Elija otro hotel.
 hotel-too-small = Ninguna habitación es lo bastante grande
-hotel-too-small-text = La habitación más grande de este hotel es para { $sleeps } personas. Busque varias habitaciones.
 hotel-full = No hay habitaciones libres en estas fechas
-hotel-full-text = Todas las habitaciones están completas al menos una de las noches. Pruebe con otras fechas.
+hotel-not-bookable = Esta estancia no se puede reservar
+hotel-nearest = Estas fechas están disponibles:
 hotel-group-full = Al grupo no le quedan habitaciones en estas fechas
 hotel-group-full-text = Pruebe con otras fechas o quite el código para ver las demás habitaciones del hotel.
 

@@ -56,9 +56,9 @@ policy-person-tax-age = gratuite pour les moins de { $age } ans
 hotel-inactive = Cet hôtel ne prend pas de réservations actuellement
 hotel-inactive-text = Choisissez un autre hôtel.
 hotel-too-small = Aucune chambre n’est assez grande
-hotel-too-small-text = La plus grande chambre de cet hôtel accueille { $sleeps } personnes. Cherchez plusieurs chambres.
 hotel-full = Aucune chambre libre à ces dates
-hotel-full-text = Chaque chambre est complète au moins l’une des nuits. Essayez d’autres dates.
+hotel-not-bookable = Ce séjour ne peut pas être réservé
+hotel-nearest = Ces dates sont disponibles :
 hotel-group-full = Le groupe n’a plus de chambre à ces dates
 hotel-group-full-text = Essayez d’autres dates, ou retirez le code pour voir les autres chambres de l’hôtel.
 

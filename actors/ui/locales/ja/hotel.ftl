@@ -53,9 +53,9 @@ policy-person-tax-age = { $age }歳未満は無料
 hotel-inactive = このホテルは現在、予約を受け付けていません
 hotel-inactive-text = 別のホテルをお選びください。
 hotel-too-small = ご利用人数に合う客室がありません
-hotel-too-small-text = このホテルの客室の定員は最大{ $sleeps }名です。部屋数を増やしてお探しください。
 hotel-full = ご指定の日程に空室はありません
-hotel-full-text = ご滞在中のいずれかの日が、全室満室です。別の日程でお試しください。
+hotel-not-bookable = この日程ではご予約いただけません
+hotel-nearest = 次の日程はご予約いただけます。
 hotel-group-full = ご指定の日程にグループ用の空室はありません
 hotel-group-full-text = 別の日程でお試しいただくか、コードを削除してホテルのほかの客室をご覧ください。
 

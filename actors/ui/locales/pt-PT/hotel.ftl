@@ -56,9 +56,9 @@ policy-person-tax-age = isenção para menores de { $age } anos
 hotel-inactive = De momento, este hotel não aceita reservas
 hotel-inactive-text = Escolha outro hotel.
 hotel-too-small = Nenhum quarto tem capacidade suficiente
-hotel-too-small-text = O maior quarto deste hotel tem capacidade para { $sleeps }. Experimente pesquisar mais quartos.
 hotel-full = Não há quartos disponíveis nestas datas
-hotel-full-text = Todos os quartos estão esgotados em pelo menos uma das noites. Experimente outras datas.
+hotel-not-bookable = Não é possível reservar esta estadia
+hotel-nearest = Estas datas estão disponíveis:
 hotel-group-full = O grupo já não tem quartos nestas datas
 hotel-group-full-text = Experimente outras datas ou remova o código para ver os outros quartos do hotel.
 

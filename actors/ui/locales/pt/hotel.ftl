@@ -56,9 +56,9 @@ policy-person-tax-age = grátis para menores de { $age } anos
 hotel-inactive = Este hotel não está aceitando reservas no momento
 hotel-inactive-text = Escolha outro hotel.
 hotel-too-small = Nenhum quarto é grande o suficiente
-hotel-too-small-text = O maior quarto deste hotel acomoda { $sleeps } pessoas. Busque mais quartos.
 hotel-full = Nenhum quarto livre nestas datas
-hotel-full-text = Todos os quartos estão esgotados em pelo menos uma das noites. Tente outras datas.
+hotel-not-bookable = Não é possível reservar esta estadia
+hotel-nearest = Estas datas estão disponíveis:
 hotel-group-full = O grupo não tem mais quartos nestas datas
 hotel-group-full-text = Tente outras datas ou remova o código para ver os outros quartos do hotel.
 

@@ -16,7 +16,7 @@ use contracts::Explain;
 use contracts::payments::BankMode;
 use contracts::reservations::{
     AgreedPriceUnit, BookForGuest, DeskPayment, DeskTerms, GetOffers, GetReservation, Guest, GuestDetails,
-    GuestName, InvalidField, LATE_ENTRY_DAYS, Offer, Quote, Refusal, Requests, Reservation, Status,
+    GuestName, InvalidField, LATE_ENTRY_DAYS, Offer, Offers, Quote, Refusal, Requests, Reservation, Status,
 };
 use contracts::scope;
 use domain::input::{Amount, Email, Name, Phone};
@@ -266,7 +266,7 @@ fn offer_terms(form: &mut FormState, context: &PageContext, hotel: &domain::Hote
     form.offer("/payment_terms_name", of_rate().chain(terms));
 }
 
-/// None for a stay that is invalid or refused; its form then says why.
+/// None for a stay that is invalid, refused or unavailable; its form then says why.
 async fn offers(
     context: &PageContext,
     desk: &Desk,
@@ -280,6 +280,7 @@ async fn offers(
     let why = match offered.await {
         Err(AttemptRefused::TooEarly(_)) => text!(context.locale, "desk-too-many-codes"),
         Ok(Err(Failure::Refused(refusal))) => words::refusal(context, &refusal),
+        Ok(Ok(Offers { unavailable: Some(reason), .. })) => wording::for_staff(context.locale, &reason),
         offered => return Ok(offered??.offers),
     };
     form.fail(text!(context.locale, "desk-no-rooms-for-stay"), why);

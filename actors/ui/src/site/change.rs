@@ -161,6 +161,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         };
         match context.attempt(&opened.call, request).await? {
             Ok(reply) => {
+                notice = reply.unavailable.map(|reason| wording::for_guests(context.locale, &reason));
                 for offer in reply.offers {
                     shown.get_or_insert_with(|| choices_of(&offer.quote));
                     match change_offers::view(&context, &opened, &hotel, offer.quote).await? {

@@ -90,7 +90,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         search.is_valid() && combination::is_searched(search.guests.into(), search.rooms.into());
     let Some(stay) = search.stay.filter(|_| is_possible) else { return Ok(context.redirect(&back_href)) };
     // The hotel's page explains a code or dates that are not accepted.
-    let (offers, refusal) = hotel::offers(&context, id, stay, &search).await?;
+    let hotel::Found { offers, notice: refusal, .. } = hotel::offers(&context, id, stay, &search).await?;
     match refusal {
         Some(_) if offers.is_empty() => return Ok(context.redirect(&back_href)),
         Some(_) => search.promo_code.clear(),

@@ -3,7 +3,7 @@
 //! The search, the calendar and the rooms are one form, so that every button acts on the values that are shown. See [`Pressed`].
 
 use contracts::Explain;
-use contracts::reservations::{BlockInvitation, GetOffers, Offer, Quote, Refusal};
+use contracts::reservations::{BlockInvitation, GetOffers, Offer, Quote, Refusal, Unavailable};
 use contracts::search::ListPhotos;
 use domain::{Hotel, HotelId, Money, StayDates};
 use group::Failure;
@@ -16,7 +16,8 @@ use super::hotel_policies::{Policy, policies};
 use super::hotel_reviews::{self, Reviews};
 use super::price_calendar::{self, PriceCalendar};
 use super::room_details::RoomDetails;
-use super::search::{ROOMS_MAX, SearchForm};
+use super::search::SearchForm;
+use super::unavailable::{self, NoOffers};
 use super::{checkout, choose_rooms, invitation, lookup, sealed_offer, structured_data};
 use crate::kit::{Fields, Form, Locale, PageContext, PageError, escape, format, or_refusal, template, text};
 use crate::parts::party::taxes_at_hotel;
@@ -61,8 +62,8 @@ struct HotelPage<'a> {
     /// A rate was pressed whose price was for another search.
     is_outdated: bool,
     has_taxes_at_hotel: bool,
-    too_small: Option<TooSmall>,
-    /// For a search without an offer: it is sold out, or its party is too large.
+    no_offers: Option<NoOffers>,
+    /// For a search without an offer.
     enquiry: Option<String>,
 }
 
@@ -121,12 +122,14 @@ pub(super) struct Rate<'a> {
     at_hotel: Vec<String>,
 }
 
-/// The party does not fit into so few rooms.
-#[derive(Serialize)]
-struct TooSmall {
-    sleeps: u32,
-    /// The least number of rooms that fits.
-    rooms: Option<u16>,
+/// The result of a search.
+#[derive(Default)]
+pub(super) struct Found {
+    pub offers: Vec<Offer>,
+    /// Why the search was refused, or its code is left out.
+    pub notice: Option<String>,
+    /// The request that has no offers, and the reason.
+    unavailable: Option<(GetOffers, Unavailable)>,
 }
 
 #[handler]
@@ -151,9 +154,9 @@ pub(super) async fn page(
     }
     let invitation = invitation::read(&context, id, &mut fields).await;
     let search = SearchForm::from_fields(&fields, context.hotel_now, context.locale);
-    let (offers, notice) = match search.stay.filter(|_| search.is_valid()) {
+    let Found { offers, notice, unavailable } = match search.stay.filter(|_| search.is_valid()) {
         Some(stay) => offers(&context, id, stay, &search).await?,
-        None => (Vec::new(), None),
+        None => Found::default(),
     };
     let quotes = || offers.iter().map(|offer| &offer.quote);
     if let Some(sealed) = &pressed.offer
@@ -171,6 +174,12 @@ pub(super) async fn page(
     let profile = &hotel.profile;
     let locale = context.locale;
     let now = context.hotel_now;
+    let no_offers = match unavailable {
+        Some((request, reason)) => {
+            Some(unavailable::explain(&mut context, profile, request, reason, invitation.is_some()).await)
+        }
+        None => None,
+    };
     let (calendar, reviews) = futures::join!(
         price_calendar::of_hotel(&context, &fields, &search, profile, offers.is_empty()),
         hotel_reviews::of_hotel(&context, id, &fields, &search),
@@ -222,7 +231,7 @@ pub(super) async fn page(
         is_outdated: pressed.offer.is_some(),
         has_taxes_at_hotel: quotes().any(|quote| !quote.taxes_at_hotel.is_empty()),
         enquiry: (profile.active && offers.is_empty()).then(|| super::enquiry::of_search(id, &search)),
-        too_small: too_small(profile, &search),
+        no_offers,
     };
     context.show(&profile.name, &view)
 }
@@ -257,34 +266,35 @@ fn photos(profile: &Hotel, uploads: &[contracts::search::Photo]) -> Vec<Photo> {
     shown.enumerate().map(photo).collect()
 }
 
-/// The offers for a search, and the reason if there are none or its code is left out.
 pub(super) async fn offers(
     context: &PageContext,
     hotel: HotelId,
     stay: StayDates,
     search: &SearchForm,
-) -> Result<(Vec<Offer>, Option<String>), PageError> {
-    let request = GetOffers {
-        children: Some(search.children.clone()),
-        promo_code: Some(search.promo_code.clone()),
-        ..GetOffers::new(hotel, stay, search.guests.into(), search.rooms.into())
-    };
+) -> Result<Found, PageError> {
+    let mut request = GetOffers { promo_code: Some(search.promo_code.clone()), ..search.offers(hotel, stay) };
     let client = context.client();
     let call = context.anonymous();
     let attempts = &context.site.dependencies.attempts;
     let reply =
         visitor::promo_codes::offers(client, &call, attempts, context.address, request.clone()).await?;
     let (reply, notice) = match reply {
-        Err(Failure::Refused(refusal @ Refusal::Invalid(why))) if why.field() == "promo_code" => (
-            client.call(&call, GetOffers { promo_code: None, ..request }).await,
-            Some(wording::for_guests(context.locale, &refusal)),
-        ),
+        Err(Failure::Refused(refusal @ Refusal::Invalid(why))) if why.field() == "promo_code" => {
+            request.promo_code = None;
+            (client.call(&call, request.clone()).await, Some(wording::for_guests(context.locale, &refusal)))
+        }
         reply => (reply, None),
     };
     match or_refusal(reply)? {
-        Ok(reply) => Ok((reply.offers, notice)),
+        Ok(reply) => Ok(Found {
+            offers: reply.offers,
+            notice,
+            unavailable: reply.unavailable.map(|reason| (request, reason)),
+        }),
         Err(Refusal::NoSuchHotel) => Err(PageError::NotFound),
-        Err(refusal) => Ok((Vec::new(), Some(wording::for_guests(context.locale, &refusal)))),
+        Err(refusal) => {
+            Ok(Found { notice: Some(wording::for_guests(context.locale, &refusal)), ..Found::default() })
+        }
     }
 }
 
@@ -361,13 +371,4 @@ fn rooms<'a>(
         rooms[index].rates.push(Rate::new(context, hotel, quote, sealed_offer::seal(context, quote)));
     }
     rooms
-}
-
-fn too_small(hotel: &Hotel, search: &SearchForm) -> Option<TooSmall> {
-    let on_sale = || hotel.room_types.iter().filter(|room| room.active);
-    let fits = |rooms: &u16| {
-        on_sale().any(|room| room.fits(search.guests.into(), &search.children, (*rooms).into()))
-    };
-    let sleeps = on_sale().map(|room| u32::from(room.sleeps)).max().filter(|_| !fits(&search.rooms))?;
-    Some(TooSmall { sleeps, rooms: (search.rooms..=search.guests.min(ROOMS_MAX)).find(fits) })
 }

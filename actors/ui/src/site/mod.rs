@@ -55,6 +55,7 @@ mod structured_data;
 mod texts;
 mod timeline;
 mod two_step;
+mod unavailable;
 mod verify;
 mod widget;
 

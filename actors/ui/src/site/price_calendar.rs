@@ -1,10 +1,10 @@
 //! The calendar of a hotel's prices: two months with the lowest price of each night. A guest selects the check-in date and then
 //! the check-out date; both are buttons of the hotel's form, whose values are the parameters to set.
 
-use std::collections::BTreeSet;
 use std::ops::Range;
 
-use contracts::search::{GetNightPrices, NightPrice, NightPrices, PRICED_NIGHTS_MAX};
+use contracts::reservations::{OtherDates, Restriction, TriedStay, TryOtherDates, Unavailable};
+use contracts::search::{GetNightPrices, NightPrice, NightPrices};
 use domain::{Date, Hotel, Money, StayDates, TaxDue};
 use input::Text;
 use serde::Serialize;
@@ -67,18 +67,24 @@ pub(super) async fn of_hotel(
     let first = month_start(shown.max(today));
     let second = next_month(first);
     let end = next_month(second);
-    let read = async |from: Date, nights: u32| {
-        let guests = search.guests;
-        let rooms = search.rooms;
-        let children = search.children.clone();
-        let request = GetNightPrices { hotel: profile.id, from, nights, guests, rooms, children };
-        context.client().call(&context.anonymous(), request).await
+    let SearchForm { guests, rooms, .. } = *search;
+    let nights = (end.0 - first.0).unsigned_abs();
+    let request = GetNightPrices {
+        hotel: profile.id,
+        from: first,
+        nights,
+        guests,
+        rooms,
+        children: search.children.clone(),
     };
-    let prices = read(first, (end.0 - first.0).unsigned_abs()).await.ok()?;
-    let departures = match arrival {
-        Some(arrival) => Some((arrival, departures(&read(arrival, PRICED_NIGHTS_MAX).await.ok()?))),
-        None => None,
-    };
+    let prices = context.client().call(&context.anonymous(), request).await.ok()?;
+    let mut departures = None;
+    if let Some(arrival) = arrival {
+        let night = StayDates::new(arrival, arrival.plus_days(1)).ok()?;
+        let request =
+            TryOtherDates { search: search.offers(profile.id, night), dates: OtherDates::Departures };
+        departures = Some((arrival, context.client().call(&context.anonymous(), request).await.ok()?));
+    }
     let picker =
         Picker { locale: context.locale, search, prices: &prices, departures, today, shown: first..end };
     let turn =
@@ -105,45 +111,45 @@ fn month(first: Date) -> String {
     format!("month={}", &first.to_string()[..7])
 }
 
-/// The days on which a stay can end that begins on the first night.
-fn departures(prices: &NightPrices) -> BTreeSet<Date> {
-    let nights = &prices.nights;
-    let Some(shortest) = nights.first().and_then(|first| first.min_stay) else { return BTreeSet::new() };
-    let available = nights.iter().take_while(|night| night.price.is_some()).count();
-    let reached = nights.iter().take(available + 1).enumerate().skip(shortest.into());
-    let longest = StayDates::NIGHTS_MAX as usize;
-    reached
-        .take_while(|(length, _)| *length <= longest)
-        .filter(|(_, night)| night.departure)
-        .map(|(_, night)| night.date)
-        .collect()
-}
-
 struct Picker<'a> {
     locale: Locale,
     search: &'a SearchForm,
     prices: &'a NightPrices,
-    /// The selected check-in date, and the check-out dates that it allows.
-    departures: Option<(Date, BTreeSet<Date>)>,
+    /// The selected check-in date, and the stays that were tried from it.
+    departures: Option<(Date, Vec<TriedStay>)>,
     today: Date,
     shown: Range<Date>,
 }
 
 impl Picker<'_> {
+    /// The check-out dates that the selected check-in date allows.
+    fn check_out_dates(&self) -> impl Iterator<Item = Date> {
+        let tried = self.departures.iter().flat_map(|(_, tried)| tried);
+        tried.filter(|one| one.unavailable.is_none()).map(|one| one.stay.check_out())
+    }
+
+    /// The next step, and the reasons that limit it.
     fn hint(&self) -> String {
-        match &self.departures {
-            None => text!(self.locale, "calendar-choose-check-in"),
-            Some((arrival, dates)) => {
-                let date = format::day(self.locale, *arrival);
-                match dates.first().map(|first| (first.0 - arrival.0).unsigned_abs()) {
-                    None => text!(self.locale, "calendar-no-check-out", date = date),
-                    Some(1) => text!(self.locale, "calendar-choose-check-out", date = date),
-                    Some(nights) => {
-                        text!(self.locale, "calendar-choose-later-check-out", date = date, nights = nights)
-                    }
-                }
+        let locale = self.locale;
+        let Some((arrival, tried)) = &self.departures else {
+            return text!(locale, "calendar-choose-check-in");
+        };
+        let date = format::day(locale, *arrival);
+        let reasons = || tried.iter().filter_map(|one| Some((one.stay.check_out(), one.unavailable?)));
+        let (step, reason) = match self.check_out_dates().next().zip(self.check_out_dates().last()) {
+            None => (text!(locale, "calendar-no-check-out", date = date), reasons().next()),
+            Some((first, last)) => {
+                let step = match (first.0 - arrival.0).unsigned_abs() {
+                    1 => text!(locale, "calendar-choose-check-out", date = date),
+                    nights => text!(locale, "calendar-choose-later-check-out", date = date, nights = nights),
+                };
+                let is_maximum =
+                    |reason| matches!(reason, Unavailable::Restricted(Restriction::MaxStay { .. }));
+                (step, reasons().find(|(date, reason)| *date > last && is_maximum(*reason)))
             }
-        }
+        };
+        let reason = reason.map(|(_, reason)| wording::for_guests(locale, &reason));
+        locale.language.join_sentences(&[step].into_iter().chain(reason).collect::<Vec<_>>())
     }
 
     fn month(&self, first: Date) -> Month {
@@ -167,7 +173,7 @@ impl Picker<'_> {
         let price = night.price.map(|amount| Money { amount, currency: self.prices.currency });
         let with_price = price.map(|price| money_rounded(self.locale, price));
         let (set, label) = match (&self.departures, with_price) {
-            (Some((arrival, dates)), _) if dates.contains(&date) => {
+            (Some((arrival, _)), _) if self.check_out_dates().any(|allowed| allowed == date) => {
                 let set = format!("check_in={arrival}&check_out={date}");
                 (Some(set), text!(self.locale, "calendar-check-out", date = day))
             }
@@ -194,8 +200,8 @@ impl Picker<'_> {
 
     /// Whether a stay from the selected check-in date can include the day. Any other day begins a new selection.
     fn is_within_reach(&self, date: Date) -> bool {
-        let Some((arrival, dates)) = &self.departures else { return false };
-        (*arrival..=*dates.last().unwrap_or(arrival)).contains(&date)
+        let Some((arrival, _)) = &self.departures else { return false };
+        (*arrival..=self.check_out_dates().last().unwrap_or(*arrival)).contains(&date)
     }
 
     fn is_selected(&self, date: Date) -> bool {
@@ -221,38 +227,7 @@ fn previous_month(first: Date) -> Date {
 
 #[cfg(test)]
 mod tests {
-    use domain::Currency;
-
     use super::*;
-
-    fn prices(nights: &[(Option<i64>, Option<u8>, bool)]) -> NightPrices {
-        let night =
-            |(day, (price, min_stay, departure)): (usize, &(Option<i64>, Option<u8>, bool))| NightPrice {
-                date: Date(20_000 + day as i32),
-                price: *price,
-                min_stay: *min_stay,
-                departure: *departure,
-            };
-        NightPrices { currency: Currency::EUR, nights: nights.iter().enumerate().map(night).collect() }
-    }
-
-    #[test]
-    fn a_stay_ends_before_the_first_sold_out_night_at_the_latest() {
-        let open = (Some(1), Some(1), true);
-        let no_departure = (Some(1), Some(1), false);
-        let full = (None, None, true);
-        let table: [(&[_], &[i32]); 5] = [
-            (&[open, open, full, open], &[1, 2]),
-            (&[open, no_departure, open, full], &[2, 3]),
-            (&[(Some(1), Some(3), true), open, open, open, full], &[3, 4]),
-            (&[(Some(1), None, true), open], &[]),
-            (&[full, open], &[]),
-        ];
-        for (nights, expected) in table {
-            let found: Vec<i32> = departures(&prices(nights)).iter().map(|date| date.0 - 20_000).collect();
-            assert_eq!(found, expected, "{nights:?}");
-        }
-    }
 
     #[test]
     fn months_begin_on_their_first_day() {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use contracts::reservations::{CHILD_AGE_MAX, GetOffers, Quote, check_children, check_party};
 use contracts::search::{CityName, FindHotels, Sort};
-use domain::{Date, StayDates};
+use domain::{Date, HotelId, StayDates};
 use input::{Faults, Input, Int, List, Text};
 use protocol::Timestamp;
 use serde::Serialize;
@@ -155,6 +155,12 @@ impl SearchForm {
             form.first_day = form.first_day.min(check_in);
         }
         form
+    }
+
+    /// The request for a hotel's offers for this party, without the code.
+    pub fn offers(&self, hotel: HotelId, stay: StayDates) -> GetOffers {
+        let children = Some(self.children.clone());
+        GetOffers { children, ..GetOffers::new(hotel, stay, self.guests.into(), self.rooms.into()) }
     }
 
     /// The search for one hotel of a place for this party, without dates and filters.

@@ -129,11 +129,22 @@ struct ExtraChoice {
 
 #[derive(Debug, Serialize, JsonSchema)]
 pub(super) struct Offers {
-    /// Empty if the hotel has no free rooms for this stay.
+    /// Empty if the stay cannot be booked.
     offers: Vec<Offer>,
+    /// Why there are no offers. Tell the guest: another length or other dates may work.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    unavailable: Option<Unavailable>,
     /// The hotel's time zone.
     #[serde(skip_serializing_if = "Option::is_none")]
     time_zone: Option<String>,
+}
+
+#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+pub(super) struct Unavailable {
+    /// Such as `sold_out`, `min_stay` or `too_many_guests`.
+    reason: String,
+    /// The reason as a sentence.
+    detail: String,
 }
 
 #[derive(Debug, Serialize, JsonSchema)]
@@ -219,7 +230,7 @@ impl Call for ListOffers {
         let page = offers(visit, &hotel_id, check_in, check_out, guests, rooms, &options).await?;
         let time_zone = page.items.first().map(|item| item.time_zone.clone());
         let offers = page.items.into_iter().map(|item| item.shown(&hotel_id, &options)).collect();
-        Ok(Offers { offers, time_zone })
+        Ok(Offers { offers, unavailable: page.unavailable, time_zone })
     }
 }
 

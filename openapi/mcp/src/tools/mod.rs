@@ -52,6 +52,8 @@ trait Call: DeserializeOwned + JsonSchema + Send + 'static {
 struct Page<T> {
     items: Vec<T>,
     next_cursor: Option<String>,
+    /// Only in a list of offers.
+    unavailable: Option<hotel::Unavailable>,
 }
 
 /// A tool in the list.

@@ -1,3 +1,4 @@
 //! Offers: the prices of a stay.
 
 pub(super) mod operations;
+mod page;

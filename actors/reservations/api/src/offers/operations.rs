@@ -5,11 +5,12 @@ use contracts::reservations::{
     ExtraChoice, GetHotel, GetOffers, GetReservation, Quote, Refusal, default_guests,
 };
 use domain::{HotelId, ReservationId};
-use edge::{ApiError, Caller, ClientAddress, Json, OptionalLimit, Page, Paging};
+use edge::{ApiError, Caller, ClientAddress, Json, OptionalLimit, Paging};
 use group::{Call, Failure};
 use poem_openapi::OpenApi;
 use poem_openapi::param::Query as Parameter;
 
+use super::page::OfferPage;
 use crate::reservation::response::OfferItem;
 use crate::{Shared, Tag, problem};
 
@@ -24,7 +25,8 @@ impl Api {
     ///
     /// One item for each room type and rate plan that fits and is available. Each is a sealed quote of price, taxes and
     /// cancellation policy, valid for 30 minutes. It does not hold the room. For 2 to 4 rooms and up to 10 guests, the last
-    /// item is the cheapest combination of different rooms, if it costs less than all equal ones: see `parts`.
+    /// item is the cheapest combination of different rooms, if it costs less than all equal ones: see `parts`. If there are no
+    /// items, `unavailable` has the reason.
     #[oai(path = "/hotels/:hotel_id/offers", method = "get", operation_id = "listOffers")]
     #[allow(clippy::too_many_arguments)] // One argument for each parameter.
     async fn offers(
@@ -79,7 +81,7 @@ impl Api {
         company_id: Parameter<Option<String>>,
         limit: Parameter<OptionalLimit>,
         #[oai(name = "cursor")] paging: Paging,
-    ) -> Result<Json<Page<OfferItem>>, ApiError> {
+    ) -> Result<Json<OfferPage>, ApiError> {
         let stay = api_types::stay(check_in.0, check_out.0)?;
         let children = api_types::party::children(children.0.as_deref())?;
         let id = reservation_id.0.as_deref();
@@ -125,7 +127,8 @@ impl Api {
         let page = paging.page(&self.0.cursors, limit.0, listed.offers, |offer| {
             (offer.quote.room_type, offer.quote.rate_plan, offer.quote.combined.is_empty())
         })?;
-        Ok(Json(page.map(|offer| OfferItem::seal(&offer, seal, change_of))))
+        let page = page.map(|offer| OfferItem::seal(&offer, seal, change_of));
+        Ok(Json(OfferPage { page, unavailable: listed.unavailable }))
     }
 }
 

@@ -8,6 +8,7 @@ use contracts::reservations::{
 use domain::party::{CHILD_AGE_MAX, RoomParty};
 use domain::{StayDates, combination};
 
+use super::Found;
 use super::sale::{Own, Sale, Shop};
 use crate::booking::change::kept_nights;
 use crate::booking::sale::hold::rooms_needed;
@@ -24,7 +25,7 @@ pub(super) fn cheapest(
 ) -> Option<Offer> {
     let offer = |index: usize, party: &RoomParty| {
         let guests = party.adults + party.children.len() as u32;
-        let offers = sale.offers_of(&sale.stock[index], guests, &party.children, 1);
+        let offers = sale.offers_of(&sale.stock[index], guests, &party.children, 1).ok()?;
         offers.into_iter().min_by_key(|offer| offer.quote.total)
     };
     let room_types: Vec<_> = sale
@@ -68,17 +69,17 @@ pub(super) fn for_change(
     shop: &Shop<'_>,
     request: &GetOffers,
     reservation: &Reservation,
-) -> Result<Vec<Offer>, Refusal> {
+) -> Result<Found, Refusal> {
     let stay = request.changed_room.and_then(|number| reservation.stay(number));
-    let mut offers = match stay.and_then(|stay| reservation.part(stay.part_number)) {
+    let mut found = match stay.and_then(|stay| reservation.part(stay.part_number)) {
         Some(booked_part) => for_one_room(shop, request, reservation, booked_part)?,
-        None => for_all_rooms(shop, request, reservation)?.into_iter().collect(),
+        None => Ok(for_all_rooms(shop, request, reservation)?.into_iter().collect()),
     };
-    for Offer { quote, .. } in &mut offers {
+    for Offer { quote, .. } in found.iter_mut().flatten() {
         quote.nights_over = kept_nights::count_over(reservation, quote.stay, shop.today);
         quote.expires_at = shop.now.plus_secs(contracts::reservations::OFFER_SECS);
     }
-    Ok(offers)
+    Ok(found)
 }
 
 fn for_one_room(
@@ -86,7 +87,7 @@ fn for_one_room(
     request: &GetOffers,
     reservation: &Reservation,
     changed: &BookedPart,
-) -> Result<Vec<Offer>, Refusal> {
+) -> Result<Found, Refusal> {
     let children = super::children(request, Some(&reservation.quote_of(changed)));
     check_room(request.guests, &children, 1)?;
     let mut own = Own::new(shop, reservation, changed);
@@ -98,8 +99,8 @@ fn for_one_room(
     for (place, rooms) in room_nights::of_nights(others).taken {
         own.taken.entry(place).and_modify(|taken| *taken = taken.saturating_sub(rooms));
     }
-    let mut offers = Vec::new();
-    for offer in Sale::new(shop, request.stay, Some(&own))?.offers(request.guests, &children, 1) {
+    let mut found = Sale::new(shop, request.stay, Some(&own))?.offers(request.guests, &children, 1);
+    for offer in found.iter_mut().flatten() {
         let part = |booked_part: &BookedPart| {
             if booked_part == changed {
                 offer.quote.clone()
@@ -110,9 +111,9 @@ fn for_one_room(
         let quote =
             Quote::of_parts(reservation.parts.iter().map(part).collect()).map_err(Refusal::Invalid)?;
         check_children(quote.guests, &quote.children).map_err(|error| Refusal::Invalid(error.into()))?;
-        offers.push(Offer { quote, ..offer });
+        offer.quote = quote;
     }
-    Ok(offers)
+    Ok(found)
 }
 
 /// The same rooms and guests on new dates. Each room gets its [`shifted_dates`].
@@ -171,9 +172,8 @@ fn offer_of(shop: &Shop<'_>, choice: &RoomChoice, own: Option<&Own<'_>>) -> Resu
     children.sort_unstable();
     let sale = Sale::new(shop, choice.stay, own)?;
     let stock = sale.stock.iter().find(|stock| stock.room_type.id == choice.room_type);
-    let offers =
-        stock.map(|stock| sale.offers_of(stock, choice.guests, &children, choice.rooms)).unwrap_or_default();
-    Ok(offers.into_iter().find(|offer| offer.quote.rate_plan == choice.rate_plan))
+    let offers = stock.and_then(|stock| sale.offers_of(stock, choice.guests, &children, choice.rooms).ok());
+    Ok(offers.into_iter().flatten().find(|offer| offer.quote.rate_plan == choice.rate_plan))
 }
 
 /// Validates a room's party. Unlike a whole booking, a single room may contain only children.

@@ -4,11 +4,11 @@ use std::borrow::Cow;
 
 use contracts::reservations::{
     BookedDiscounts, BookedPart, CancelledBy, InvalidField, Night, OFFER_SECS, Offer, PaymentSchedule,
-    Policy, Quote, ROOMS_MAX, Refusal, Reservation, RoomNights, Share, Status, continued_stays,
+    Policy, Quote, ROOMS_MAX, Refusal, Reservation, RoomNights, Share, Status, Unavailable, continued_stays,
 };
 use domain::party::distribute;
 use domain::tourist_tax::Occupancy;
-use domain::{Date, Hotel, Promotion, RatePlan, RatePlanId, RoomType, StayDates, pricing};
+use domain::{Date, Hotel, Promotion, RatePlan, RatePlanId, ReservationId, RoomType, StayDates, pricing};
 use group::View;
 use jiff::tz::TimeZone;
 use protocol::{Principal, Timestamp};
@@ -16,6 +16,7 @@ use protocol::{Principal, Timestamp};
 use super::discounts;
 use super::discounts::Discounts;
 use super::nightly::StayToPrice;
+use super::reasons;
 use crate::booking::cancel::cancelled_by;
 use crate::booking::change::{dates, kept_nights, terms};
 use crate::booking::compulsory_charges;
@@ -23,7 +24,7 @@ use crate::booking::quotes;
 use crate::booking::sale::deposit;
 use crate::frame::zone;
 use crate::inventory::booking_window::BookingWindow;
-use crate::inventory::calendar::Calendar;
+use crate::inventory::calendar::{self, Calendar};
 use crate::inventory::room_nights;
 
 /// The context shared by all offers of a request.
@@ -45,6 +46,8 @@ pub(super) struct Shop<'a> {
     pub includes_sold_out: bool,
     /// Whether cards can be charged.
     pub has_bank: bool,
+    /// See [`reasons::own_holds`]. Empty for a change and for a pick-up.
+    pub own_holds: Vec<(ReservationId, RoomNights)>,
 }
 
 /// The rooms being changed in an existing reservation.
@@ -68,7 +71,7 @@ impl<'a> Own<'a> {
     }
 }
 
-/// A room type that is on sale for the dates.
+/// A room type that is on sale, with its calendar for the dates.
 pub(super) struct Stock<'a> {
     pub room_type: &'a RoomType,
     pub calendar: Calendar,
@@ -77,7 +80,7 @@ pub(super) struct Stock<'a> {
     /// Whether the restrictions of the calendar apply.
     is_restricted: bool,
     /// For a change: the rate plans that the calendar closes to a new booking.
-    closed_plans: Vec<RatePlanId>,
+    closed_plans: Vec<(RatePlanId, Unavailable)>,
 }
 
 /// A hotel's rooms on sale for given dates.
@@ -131,18 +134,15 @@ impl<'a> Sale<'a> {
             let mut calendar = Calendar::in_view(shop.view, room_type.id, stay.check_in(), stay.check_out());
             let mut closed_plans = Vec::new();
             if let Some(own) = own {
-                let plans = room_type.rate_plans.iter().map(|plan| plan.id);
-                closed_plans
-                    .extend(plans.filter(|plan| calendar.check_restrictions(Some(*plan), stay).is_err()));
+                let closed =
+                    |plan: &RatePlan| Some((plan.id, reasons::of_calendar(&calendar, plan.id, stay)?));
+                closed_plans.extend(room_type.rate_plans.iter().filter_map(closed));
                 dates::open_for(&mut calendar, &own.taken, &own.booked, stay, today, own.by_guest);
             }
             let pick_up = shop.pick_up.as_ref();
             let is_restricted = !shop.is_overridden
                 && !is_late
                 && !pick_up.is_some_and(|pick_up| pick_up.block.has_rooms(room_type.id, stay));
-            if is_restricted {
-                calendar.check_restrictions(None, stay).ok()?;
-            }
             let free = |night: Date| match pick_up {
                 None => calendar.free(night, room_type.inventory()),
                 Some(pick_up) => {
@@ -152,11 +152,11 @@ impl<'a> Sale<'a> {
             };
             let free = stay.nights().skip(nights_over.into()).filter(is_sold).map(free);
             let rooms_left = free.min().unwrap_or(ROOMS_MAX);
-            Some(Stock { room_type, rooms_left, calendar, is_restricted, closed_plans })
+            Stock { room_type, rooms_left, calendar, is_restricted, closed_plans }
         };
         Ok(Self {
             shop,
-            stock: hotel.room_types.iter().filter(|room_type| room_type.active).filter_map(stock).collect(),
+            stock: hotel.room_types.iter().filter(|room_type| room_type.active).map(stock).collect(),
             stay,
             own,
             check_in: zone::CheckIn::new(time_zone, stay.check_in(), hotel.times.check_in),
@@ -169,15 +169,29 @@ impl<'a> Sale<'a> {
     }
 
     /// By room type and rate plan, in the hotel's order.
-    pub fn offers(&self, guests: u32, children: &[u8], rooms: u32) -> Vec<Offer> {
-        self.stock.iter().flat_map(|stock| self.offers_of(stock, guests, children, rooms)).collect()
+    pub fn offers(&self, guests: u32, children: &[u8], rooms: u32) -> Result<Vec<Offer>, Unavailable> {
+        let by_type = self.stock.iter().map(|stock| self.offers_of(stock, guests, children, rooms));
+        Ok(reasons::offers_or_nearest(by_type)?.into_iter().flatten().collect())
+    }
+
+    /// The error of [`Self::offers`]. It prices no more room types than it needs to.
+    pub fn obstacle(&self, guests: u32, children: &[u8], rooms: u32) -> Option<Unavailable> {
+        let reasons = self.stock.iter().map(|stock| self.offers_of(stock, guests, children, rooms).err());
+        let reasons: Vec<_> = reasons.collect::<Option<_>>()?;
+        reasons::offers_or_nearest::<Offer>(reasons.into_iter().map(Err)).err()
     }
 
     /// The offers of one room type, without chosen extras.
-    pub fn offers_of(&self, stock: &Stock<'_>, guests: u32, children: &[u8], rooms: u32) -> Vec<Offer> {
+    pub fn offers_of(
+        &self,
+        stock: &Stock<'_>,
+        guests: u32,
+        children: &[u8],
+        rooms: u32,
+    ) -> Result<Vec<Offer>, Unavailable> {
         let Stock { room_type, rooms_left, .. } = *stock;
-        if (rooms_left < rooms && !self.shop.includes_sold_out) || !room_type.fits(guests, children, rooms) {
-            return Vec::new();
+        if !room_type.fits(guests, children, rooms) {
+            return Err(Unavailable::TooManyGuests { sleeps: room_type.sleeps });
         }
         let today = self.shop.window.today;
         let first_open = self.stay.check_in().plus_days(self.nights_over.into());
@@ -193,35 +207,69 @@ impl<'a> Sale<'a> {
             agreed: self.agreed,
             block: self.shop.pick_up.as_ref().map(|pick_up| &pick_up.block),
         };
-        let is_waived = |obstacle, plan: &RatePlan| {
-            self.shop.is_overridden
-                || self.own.is_some_and(|own| {
-                    dates::is_waived(obstacle, &own.booked, plan, (self.stay, rooms), own.by_guest, today)
-                })
-        };
-        let adds_rooms = self.own.is_some_and(|own| dates::adds_rooms(&own.booked, rooms, own.by_guest));
-        let is_closed = |plan: RatePlanId| {
-            (adds_rooms && stock.closed_plans.contains(&plan))
-                || stock.calendar.check_restrictions(Some(plan), self.stay).is_err()
-        };
-        let is_sold = |plan: &&RatePlan| {
-            if stock.is_restricted && is_closed(plan.id) {
-                return false;
-            }
-            if let Some(is_sold) =
-                self.shop.pick_up.as_ref().and_then(|block| block.offers(plan.id, self.stay))
-            {
-                return is_sold;
-            }
-            plan.active
-                && (!plan.is_private || self.shop.company.rate_plans.contains(&plan.id))
-                && plan.rules.obstacles(self.stay, today).all(|obstacle| is_waived(obstacle, plan))
-        };
         let people = quotes::occupancy(self.stay, guests, children);
-        let plans = room_type.rate_plans.iter().filter(is_sold);
-        let priced = plans.filter_map(|plan| self.quote(stock, plan, &wanted, people));
-        let offer = |quote| Offer { quote, sleeps: room_type.sleeps, rooms_left };
-        priced.filter_map(|quote| self.as_change(quote)).map(offer).collect()
+        let offer = |plan: &RatePlan| {
+            self.check(stock, plan, rooms)?;
+            let quote = self.quote(stock, plan, &wanted, people).and_then(|quote| self.as_change(quote));
+            Ok(Offer { quote: quote.ok_or(Unavailable::NoPrice)?, sleeps: room_type.sleeps, rooms_left })
+        };
+        let by_plan: Vec<_> = room_type.rate_plans.iter().map(offer).collect();
+        // If one rate plan lacks nothing but rooms, meeting the restrictions of another would not help.
+        if by_plan.contains(&Err(Unavailable::TooFewRooms)) {
+            return Err(Unavailable::TooFewRooms);
+        }
+        reasons::offers_or_nearest(by_plan.into_iter())
+    }
+
+    /// Whether these rooms are sold at a rate plan. Of several reasons, the hardest to overcome counts: a guest who adds a night for the
+    /// minimum stay must not then find the rooms sold out.
+    fn check(&self, stock: &Stock<'_>, plan: &RatePlan, rooms: u32) -> Result<(), Unavailable> {
+        let Shop { ref pick_up, ref company, is_overridden, .. } = *self.shop;
+        let (stay, today) = (self.stay, self.shop.window.today);
+        let of_block = pick_up.as_ref().and_then(|block| block.offers(plan.id, stay));
+        if !of_block.unwrap_or(plan.active && (!plan.is_private || company.rate_plans.contains(&plan.id))) {
+            return Err(Unavailable::NoPrice);
+        }
+        let mut obstacles = Vec::new();
+        if stock.is_restricted {
+            obstacles.extend(reasons::of_calendar(&stock.calendar, plan.id, stay));
+            if self.own.is_some_and(|own| dates::adds_rooms(&own.booked, rooms, own.by_guest)) {
+                obstacles
+                    .extend(stock.closed_plans.iter().filter(|(id, _)| *id == plan.id).map(|(_, why)| *why));
+            }
+        }
+        if of_block.is_none() && !is_overridden {
+            let is_waived = |obstacle| {
+                self.own.is_some_and(|own| {
+                    dates::is_waived(obstacle, &own.booked, plan, (stay, rooms), own.by_guest, today)
+                })
+            };
+            let of_rules = plan.rules.obstacles(stay, today).filter(|obstacle| !is_waived(*obstacle));
+            let restriction =
+                |obstacle| calendar::restriction(obstacle, stay, plan.rules.on(stay.check_in()));
+            obstacles.extend(of_rules.map(restriction).map(Unavailable::Restricted));
+        }
+        // Rooms of other types can make up for too few of this one, so its restrictions still matter.
+        let shortage = self.shortage(stock, rooms);
+        obstacles.extend(shortage.filter(|reason| *reason == Unavailable::SoldOut));
+        obstacles.into_iter().min_by_key(|reason| reason.nearness()).or(shortage).map_or(Ok(()), Err)
+    }
+
+    /// Why fewer than `rooms` are free, if they are.
+    fn shortage(&self, stock: &Stock<'_>, rooms: u32) -> Option<Unavailable> {
+        let Stock { room_type, rooms_left, .. } = *stock;
+        if rooms_left >= rooms || self.shop.includes_sold_out {
+            return None;
+        }
+        let is_short = |night: &Date| stock.calendar.free(*night, room_type.inventory()) < rooms;
+        let is_cause = |taken: &RoomNights| {
+            self.stay.nights().filter(is_short).all(|night| taken.contains_key(&(room_type.id, night)))
+        };
+        Some(match self.shop.own_holds.iter().find(|(_, taken)| is_cause(taken)) {
+            Some(&(reservation, _)) => Unavailable::OwnHold { reservation },
+            None if rooms_left == 0 => Unavailable::SoldOut,
+            None => Unavailable::TooFewRooms,
+        })
     }
 
     fn quote(

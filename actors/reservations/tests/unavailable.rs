@@ -1,0 +1,160 @@
+//! The reason why a stay has no offer, and the other dates that have one.
+
+use contracts::reservations::{
+    CalendarChange, GetOffers, Nights, OtherDates, Restriction, SetCalendar, TryOtherDates, Unavailable,
+};
+use domain::{Date, Days, PriceRules, StayRestriction};
+use protocol::Principal;
+use serde_json::json;
+
+use crate::common::*;
+
+const DAY: &str = "2026-12-24";
+
+fn search(length: i32, guests: u32, rooms: u32) -> GetOffers {
+    GetOffers::new(hotel().id, nights(DAY, length), guests, rooms)
+}
+
+fn reason(bench: &ReservationBench, caller: &Principal, search: GetOffers) -> Option<Unavailable> {
+    let found = bench.call(caller, search).unwrap();
+    assert_eq!(found.offers.is_empty(), found.unavailable.is_some());
+    found.unavailable
+}
+
+/// Changes so many nights of a room type, from [`DAY`] on.
+fn set(bench: &ReservationBench, room_type: usize, count: i32, change: CalendarChange) {
+    let nights = Nights { from: date(DAY), to: date(DAY).plus_days(count - 1) };
+    let request = SetCalendar::one(hotel().id, hotel().room_types[room_type].id, nights, change);
+    bench.call(&administrator(), request).unwrap();
+}
+
+fn with_rules(rules: &PriceRules) -> ReservationBench {
+    let mut hotel = hotel();
+    for plan in hotel.room_types.iter_mut().flat_map(|room| &mut room.rate_plans) {
+        plan.rules = rules.clone();
+    }
+    open_with(hotel)
+}
+
+fn lengths(min_stay: Option<u8>, max_stay: Option<u8>) -> PriceRules {
+    let rule = StayRestriction {
+        days: Days::ALL,
+        min_stay,
+        max_stay,
+        closed_to_arrival: false,
+        closed_to_departure: false,
+    };
+    PriceRules { restrictions: vec![rule], ..PriceRules::default() }
+}
+
+fn min_stay(nights: u8) -> Option<Unavailable> {
+    Some(Unavailable::Restricted(Restriction::MinStay { day: date(DAY), nights }))
+}
+
+fn nearest(bench: &ReservationBench, search: GetOffers) -> Vec<(i32, u32)> {
+    let stays =
+        bench.call(&Principal::anonymous(), TryOtherDates { search, dates: OtherDates::Nearest }).unwrap();
+    stays.iter().map(|found| (found.stay.check_in().0 - date(DAY).0, found.stay.length())).collect()
+}
+
+#[test]
+fn the_rules_of_rate_plans_and_the_party_have_their_reasons() {
+    let (anyone, day) = (Principal::anonymous(), date(DAY));
+    let why = |rules, search| reason(&with_rules(&rules), &anyone, search);
+    assert_eq!(why(lengths(Some(3), None), search(2, 2, 1)), min_stay(3));
+    // Only a double and a single together have three rooms.
+    assert_eq!(why(lengths(Some(3), None), search(2, 5, 3)), min_stay(3));
+    assert_eq!(why(lengths(Some(3), None), search(3, 5, 3)), None);
+    let too_long = Unavailable::Restricted(Restriction::MaxStay { day, nights: 4 });
+    assert_eq!(why(lengths(None, Some(4)), search(5, 2, 1)), Some(too_long));
+    let early = PriceRules { advance_days_min: 300, ..PriceRules::default() };
+    assert_eq!(
+        why(early, search(2, 2, 1)),
+        Some(Unavailable::Restricted(Restriction::ClosedToArrival { day }))
+    );
+    assert_eq!(why(PriceRules::default(), search(2, 3, 1)), Some(Unavailable::TooManyGuests { sleeps: 2 }));
+    assert_eq!(why(PriceRules::default(), search(2, 4, 4)), Some(Unavailable::TooFewRooms));
+
+    let bench = open();
+    change_hotel(&bench, |hotel| hotel.room_types[0].rate_plans[1].rules = lengths(Some(7), None)).unwrap();
+    assert_eq!(
+        reason(&bench, &anyone, search(2, 6, 3)),
+        Some(Unavailable::TooFewRooms),
+        "not the weekly rate's"
+    );
+    change_hotel(&bench, |hotel| {
+        hotel.room_types[0].rate_plans.iter_mut().for_each(|plan| plan.is_private = true)
+    })
+    .unwrap();
+    assert_eq!(reason(&bench, &anyone, search(2, 2, 1)), Some(Unavailable::NoPrice));
+}
+
+#[test]
+fn a_room_has_its_hardest_reason_and_the_hotel_that_of_its_nearest_room() {
+    let (bench, anyone) = (with_rules(&lengths(Some(4), None)), Principal::anonymous());
+    set(&bench, 0, 1, CalendarChange { min_stay: Some(2), ..CalendarChange::default() });
+    assert_eq!(reason(&bench, &anyone, search(1, 2, 1)), min_stay(4));
+    set(&bench, 0, 1, CalendarChange { rooms: Some(Some(0)), ..CalendarChange::default() });
+    assert_eq!(reason(&bench, &anyone, search(1, 2, 1)), Some(Unavailable::SoldOut));
+    assert_eq!(reason(&bench, &anyone, search(1, 1, 1)), min_stay(4), "the single is free");
+    set(&bench, 0, 1, CalendarChange { stop_sell: Some(true), ..CalendarChange::default() });
+    assert_eq!(reason(&bench, &anyone, search(1, 2, 1)), Some(Unavailable::Closed { night: date(DAY) }));
+}
+
+#[test]
+fn only_the_visitor_who_holds_the_last_rooms_is_told_so() {
+    for (holder, is_told) in [(guest_session("gst_1"), true), (user("ann"), true), (client("partner"), false)]
+    {
+        let bench = open();
+        let reservation = hold(&bench, &holder, quote(&bench, nights(DAY, 2), 2)).unwrap().id;
+        let expected = if is_told { Unavailable::OwnHold { reservation } } else { Unavailable::SoldOut };
+        assert_eq!(reason(&bench, &holder, search(3, 2, 1)), Some(expected));
+        assert_eq!(reason(&bench, &user("bob"), search(3, 2, 1)), Some(Unavailable::SoldOut));
+        hold(&bench, &user("bob"), quote(&bench, nights("2026-12-26", 1), 2)).unwrap();
+        assert_eq!(
+            reason(&bench, &holder, search(3, 2, 1)),
+            Some(Unavailable::SoldOut),
+            "releasing would not help"
+        );
+    }
+}
+
+#[test]
+fn the_nearest_stays_meet_the_restrictions_and_pass_a_closed_season() {
+    let bench = with_rules(&lengths(Some(3), None));
+    assert_eq!(nearest(&bench, search(1, 2, 1)), [(-1, 3), (0, 3), (1, 3)]);
+    assert_eq!(nearest(&bench, search(1, 5, 3)), [(-1, 3), (0, 3), (1, 3)], "different rooms");
+    set(&bench, 0, 5, CalendarChange { closed_to_departure: Some(true), ..CalendarChange::default() });
+    assert_eq!(nearest(&bench, search(1, 2, 1)), [(-1, 6), (0, 5), (1, 4)]);
+    set(&bench, 0, 60, CalendarChange { stop_sell: Some(true), ..CalendarChange::default() });
+    assert_eq!(nearest(&bench, search(3, 2, 1)), [(-4, 3), (63, 3)]);
+}
+
+#[test]
+fn departures_agree_with_the_offers() {
+    let (bench, anyone) = (with_rules(&lengths(Some(2), Some(5))), Principal::anonymous());
+    hold(&bench, &user("ann"), quote(&bench, nights("2026-12-31", 2), 2)).unwrap();
+    let departures = bench
+        .call(&anyone, TryOtherDates { search: search(1, 2, 1), dates: OtherDates::Departures })
+        .unwrap();
+    assert_eq!(departures.len(), 8, "they end with the first night that is sold out");
+    for (length, departure) in (1..).zip(departures) {
+        let expected: (Date, _) =
+            (date(DAY).plus_days(length), reason(&bench, &anyone, search(length, 2, 1)));
+        assert_eq!((departure.stay.check_out(), departure.unavailable), expected);
+    }
+}
+
+#[tokio::test]
+async fn the_api_has_the_reason_only_without_offers() {
+    let api = crate::api::opened(false).await;
+    let list = async |guests: u32| {
+        let path =
+            format!("/v1/hotels/{}/offers?check_in={DAY}&check_out=2026-12-26&guests={guests}", hotel().id);
+        api.get(&Principal::anonymous(), &path).await.json
+    };
+    assert_eq!(list(2).await.get("unavailable"), None);
+    let detail = "The largest room at this hotel sleeps 2. Try searching for more rooms.";
+    let unavailable = json!({"reason": "too_many_guests", "detail": detail});
+    assert_eq!(list(3).await, json!({"items": [], "next_cursor": null, "unavailable": unavailable}));
+}
