@@ -53,7 +53,8 @@ fn a_network_gets_half_of_the_rooms_without_a_card_and_limited_room_nights() {
         }
         let over = book(bookings, 1);
         assert_eq!((over.status(), over.terms.unpaid_limit), (Status::Held, Some(UnpaidLimit::OfHotel)));
-        let guaranteed = give_card(&bench, &over);
+        let code = give_card(&bench, &over).booker.email_check.code;
+        let guaranteed = confirm(&bench, &guest_session(&format!("gst_{bookings}")), &over, code);
         assert_eq!((guaranteed.status(), guaranteed.booker.network), (Status::Confirmed, None));
         assert_eq!(book(bookings + 1, 2).status(), Status::Confirmed, "another network");
     }

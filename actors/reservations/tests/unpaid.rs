@@ -167,12 +167,13 @@ fn bookings_without_a_card_get_half_of_the_rooms() {
     // One of three.
     let bench = open_with(hotel_with(AT_HOTEL));
     let (ann, first) = visit(&bench, "ann@example.org", DAY);
-    let (_, second) = visit(&bench, "bob@example.org", "2026-12-25");
+    let (bob, second) = visit(&bench, "bob@example.org", "2026-12-25");
     assert_eq!(
         (first.status(), second.terms.unpaid_limit, second.awaited()),
         (Status::Confirmed, Some(UnpaidLimit::OfHotel), Some(Awaited::Card))
     );
-    assert_eq!(give_card(&bench, &second).status(), Status::Confirmed);
+    let code = give_card(&bench, &second).booker.email_check.code;
+    assert_eq!(confirm(&bench, &bob, &second, code).status(), Status::Confirmed);
     let (eve, later) = visit(&bench, "eve@example.org", "2027-02-01");
     assert_eq!(change(&bench, &eve, &later, nights(DAY, 1), 1), Err(Refusal::TooManyUnpaidRooms));
     cancel(&bench, &ann, first.id).unwrap();
@@ -196,6 +197,17 @@ fn a_hotel_s_own_share_replaces_the_server_s_and_raising_it_needs_a_recent_sign_
     assert!(is_booked("bob@example.org"));
     let public = bench.call(&Principal::anonymous(), GetHotel { hotel: hotel().id }).unwrap();
     assert_eq!(public.unguaranteed_rooms_percent, None);
+}
+
+#[test]
+fn a_hold_above_the_hotels_limit_asks_for_the_card_before_the_code() {
+    for (terms, limit) in [(AT_HOTEL, Some(UnpaidLimit::OfHotel)), (GUARANTEE, None)] {
+        let bench = open_with(hotel_with(terms));
+        let settings = Settings { unguaranteed_rooms_percent: 0, ..Settings::default() };
+        bench.call(&administrator(), Configure { slot: hotel().id.slot(), settings }).unwrap();
+        let held = hold(&bench, &guest_session("gst_1"), quote(&bench, nights(DAY, 2), 1)).unwrap();
+        assert_eq!((held.terms.unpaid_limit, held.awaited()), (limit, Some(Awaited::Card)));
+    }
 }
 
 #[test]

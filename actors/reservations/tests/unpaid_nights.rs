@@ -93,7 +93,10 @@ fn a_guest_has_a_limited_number_of_unpaid_room_nights() {
     for (length, awaited) in [(30, None), (31, Some(Awaited::Payment))] {
         let (bench, ann) = (open_hotel(GUARANTEE, 40), user("ann"));
         let held = hold(&bench, &ann, quote(&bench, nights(DAY, length), 2)).unwrap();
-        give_card(&bench, &held);
+        assert_eq!(held.awaited(), awaited.or(Some(Awaited::Card)), "the guest is told at once");
+        if awaited.is_none() {
+            give_card(&bench, &held);
+        }
         assert_eq!(confirm_verified(&bench, &ann, &held).unwrap().awaited(), awaited);
     }
 }

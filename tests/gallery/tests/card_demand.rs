@@ -44,7 +44,11 @@ async fn the_checkout_asks_for_the_card_or_the_payment_that_a_limit_needs() {
         let page = checkout(&site, &mut browser).await;
         assert!(page.has(demand) && page.has(button) && !page.has("No card is needed"), "{}", page.body);
         assert_eq!(site.bookings_made().await, 0);
-        let after = submit(&mut browser, &page.body, "/checkout/book", &GUEST).await;
+        let shown = ["csrf", "once", "offer", "booked", "limit"].map(|name| (name, page.hidden(name)));
+        let fields: Vec<_> = shown.iter().map(|(name, value)| (*name, &**value)).chain(GUEST).collect();
+        let paying = browser.post("/checkout/book", &fields).await;
+        let paid = browser.follow(&paying).await;
+        let after = browser.follow(&paid).await;
         assert!(after.has(next), "{}", after.body);
     }
 }

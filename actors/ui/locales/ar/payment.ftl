@@ -1,14 +1,14 @@
 schedule-name-now = الدفع عند الحجز
 schedule-name-deposit = عربون الآن والباقي لاحقًا
 schedule-name-guarantee = لا دفع الآن، والبطاقة للضمان
-schedule-name-hotel = الدفع في الفندق دون الحاجة إلى بطاقة
+schedule-name-hotel = الدفع في الفندق
 schedule-card = يُخصم من بطاقتك في { $date }
 schedule-due = مستحق في { $date }
 schedule-company = على حساب الشركة أو الجهة المنظِّمة
 schedule-hotel = المطلوب دفعه في الفندق
 schedule-line = { $label }: { $amount }
 policy-payment-transfer = مسبقًا بتحويل بنكي، بعملة { $currency }.
-policy-payment-at-hotel = في الفندق، بعملة { $currency }. لا تحتاج إلى بطاقة للحجز.
+policy-payment-at-hotel = في الفندق، بعملة { $currency }.
 policy-payment-by-rate = بعملة { $currency }. يوضح كل عرض موعد الدفع.
 terms-free-then-fee = إلغاء مجاني حتى { $until } (بالتوقيت المحلي). بعد ذلك تبلغ الرسوم { $fee }.
 terms-fee = عند الإلغاء تبلغ الرسوم { $fee }.

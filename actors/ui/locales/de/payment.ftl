@@ -1,14 +1,14 @@
 schedule-name-now = Zahlung bei Buchung
 schedule-name-deposit = Anzahlung jetzt, Rest später
 schedule-name-guarantee = Keine Vorauszahlung, Karte als Garantie
-schedule-name-hotel = Zahlung im Hotel, keine Karte nötig
+schedule-name-hotel = Zahlung im Hotel
 schedule-card = Abbuchung von Ihrer Karte am { $date }
 schedule-due = Fällig am { $date }
 schedule-company = Auf Rechnung der Firma oder des Veranstalters
 schedule-hotel = Im Hotel zu zahlen
 schedule-line = { $label }: { $amount }
 policy-payment-transfer = Im Voraus per Überweisung, in { $currency }.
-policy-payment-at-hotel = Im Hotel, in { $currency }. Zum Buchen brauchen Sie keine Karte.
+policy-payment-at-hotel = Im Hotel, in { $currency }.
 policy-payment-by-rate = In { $currency }. Wann Sie zahlen, steht bei jeder Rate.
 terms-free-then-fee = Kostenlos stornierbar bis { $until } (Ortszeit). Danach beträgt die Gebühr { $fee }.
 terms-fee = Bei einer Stornierung beträgt die Gebühr { $fee }.

@@ -2,14 +2,14 @@
 schedule-name-now = Pay when you book
 schedule-name-deposit = Deposit now, the rest later
 schedule-name-guarantee = Nothing now, card as guarantee
-schedule-name-hotel = Pay at the hotel, no card needed
+schedule-name-hotel = Pay at the hotel
 schedule-card = To be charged to your card on { $date }
 schedule-due = Due on { $date }
 schedule-company = Billed to the company or organiser
 schedule-hotel = To pay at the hotel
 schedule-line = { $label }: { $amount }
 policy-payment-transfer = In advance by bank transfer, in { $currency }.
-policy-payment-at-hotel = At the hotel, in { $currency }. You need no card to book.
+policy-payment-at-hotel = At the hotel, in { $currency }.
 policy-payment-by-rate = In { $currency }. Each rate shows when you pay.
 terms-free-then-fee = Cancel free of charge until { $until } (local time). After that, the fee is { $fee }.
 terms-fee = If you cancel, the fee is { $fee }.

@@ -1,14 +1,14 @@
 schedule-name-now = Pago al reservar
 schedule-name-deposit = Depósito ahora, el resto después
 schedule-name-guarantee = Sin pago ahora, tarjeta como garantía
-schedule-name-hotel = Pago en el hotel, sin tarjeta
+schedule-name-hotel = Pago en el hotel
 schedule-card = Cargo en su tarjeta el { $date }
 schedule-due = A pagar el { $date }
 schedule-company = Se factura a la empresa o al organizador
 schedule-hotel = A pagar en el hotel
 schedule-line = { $label }: { $amount }
 policy-payment-transfer = Por adelantado mediante transferencia bancaria, en { $currency }.
-policy-payment-at-hotel = En el hotel, en { $currency }. No necesita tarjeta para reservar.
+policy-payment-at-hotel = En el hotel, en { $currency }.
 policy-payment-by-rate = En { $currency }. Cada tarifa indica cuándo se paga.
 terms-free-then-fee = Cancelación gratuita hasta el { $until } (hora local). Después, el cargo es de { $fee }.
 terms-fee = Si cancela, el cargo es de { $fee }.

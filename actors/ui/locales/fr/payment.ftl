@@ -1,14 +1,14 @@
 schedule-name-now = Paiement à la réservation
 schedule-name-deposit = Acompte maintenant, solde plus tard
 schedule-name-guarantee = Rien à payer maintenant, carte en garantie
-schedule-name-hotel = Paiement à l’hôtel, sans carte
+schedule-name-hotel = Paiement à l’hôtel
 schedule-card = À débiter de votre carte le { $date }
 schedule-due = À payer le { $date }
 schedule-company = Facturé à l’entreprise ou à l’organisateur
 schedule-hotel = À payer à l’hôtel
 schedule-line = { $label } : { $amount }
 policy-payment-transfer = À l’avance par virement bancaire, en { $currency }.
-policy-payment-at-hotel = À l’hôtel, en { $currency }. Aucune carte n’est nécessaire pour réserver.
+policy-payment-at-hotel = À l’hôtel, en { $currency }.
 policy-payment-by-rate = En { $currency }. Chaque tarif indique quand vous payez.
 terms-free-then-fee = Annulation gratuite jusqu’au { $until } (heure locale). Ensuite, les frais sont de { $fee }.
 terms-fee = En cas d’annulation, les frais sont de { $fee }.

@@ -1,14 +1,14 @@
 schedule-name-now = Pagamento alla prenotazione
 schedule-name-deposit = Acconto ora, saldo in seguito
 schedule-name-guarantee = Nulla ora, carta a garanzia
-schedule-name-hotel = Pagamento in hotel, senza carta
+schedule-name-hotel = Pagamento in hotel
 schedule-card = Addebito sulla sua carta il { $date }
 schedule-due = In scadenza il { $date }
 schedule-company = A carico dell’azienda o dell’organizzatore
 schedule-hotel = Da pagare in hotel
 schedule-line = { $label }: { $amount }
 policy-payment-transfer = In anticipo con bonifico, in { $currency }.
-policy-payment-at-hotel = In hotel, in { $currency }. Per prenotare non serve una carta.
+policy-payment-at-hotel = In hotel, in { $currency }.
 policy-payment-by-rate = In { $currency }. Ogni tariffa indica quando si paga.
 terms-free-then-fee = Cancellazione gratuita fino a { $until } (ora locale). In seguito la penale è di { $fee }.
 terms-fee = In caso di cancellazione la penale è di { $fee }.

@@ -1,14 +1,14 @@
 schedule-name-now = 予約時にお支払い
 schedule-name-deposit = 予約時に内金、残額は後日
 schedule-name-guarantee = 事前決済なし（カードで予約保証）
-schedule-name-hotel = 現地払い（カード不要）
+schedule-name-hotel = 現地払い
 schedule-card = { $date }にカードへ請求
 schedule-due = { $date }にお支払い
 schedule-company = 企業または主催者へのご請求
 schedule-hotel = 現地でのお支払い額
 schedule-line = { $label }：{ $amount }
 policy-payment-transfer = 銀行振込にて{ $currency }建てで事前にお支払いいただきます。
-policy-payment-at-hotel = ホテルにて{ $currency }建てでお支払いいただきます。ご予約にカードは不要です。
+policy-payment-at-hotel = ホテルにて{ $currency }建てでお支払いいただきます。
 policy-payment-by-rate = { $currency }建てです。お支払い時期はプランごとに表示されます。
 terms-free-then-fee = { $until }（現地時間）までキャンセル無料。以降のキャンセル料は{ $fee }です。
 terms-fee = キャンセル料は{ $fee }です。

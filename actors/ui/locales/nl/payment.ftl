@@ -1,14 +1,14 @@
 schedule-name-now = Betalen bij het boeken
 schedule-name-deposit = Nu aanbetalen, de rest later
 schedule-name-guarantee = Nu niets, kaart als garantie
-schedule-name-hotel = Betalen in het hotel, geen kaart nodig
+schedule-name-hotel = Betalen in het hotel
 schedule-card = Wordt op { $date } van uw kaart afgeschreven
 schedule-due = Te betalen op { $date }
 schedule-company = Voor rekening van bedrijf of organisator
 schedule-hotel = Te betalen in het hotel
 schedule-line = { $label }: { $amount }
 policy-payment-transfer = Vooraf per overschrijving, in { $currency }.
-policy-payment-at-hotel = In het hotel, in { $currency }. U hebt geen kaart nodig om te boeken.
+policy-payment-at-hotel = In het hotel, in { $currency }.
 policy-payment-by-rate = In { $currency }. Bij elk tarief staat wanneer u betaalt.
 terms-free-then-fee = Gratis annuleren tot { $until } (lokale tijd). Daarna bedragen de kosten { $fee }.
 terms-fee = Als u annuleert, bedragen de kosten { $fee }.

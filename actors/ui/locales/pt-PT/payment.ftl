@@ -1,14 +1,14 @@
 schedule-name-now = Pagamento ao reservar
 schedule-name-deposit = Sinal agora, o resto mais tarde
 schedule-name-guarantee = Nada agora, cartão como garantia
-schedule-name-hotel = Pagamento no hotel, sem precisar de cartão
+schedule-name-hotel = Pagamento no hotel
 schedule-card = A cobrar no seu cartão em { $date }
 schedule-due = A pagar em { $date }
 schedule-company = Faturado à empresa ou ao organizador
 schedule-hotel = A pagar no hotel
 schedule-line = { $label }: { $amount }
 policy-payment-transfer = Antecipadamente, por transferência bancária, em { $currency }.
-policy-payment-at-hotel = No hotel, em { $currency }. Não precisa de cartão para reservar.
+policy-payment-at-hotel = No hotel, em { $currency }.
 policy-payment-by-rate = Em { $currency }. Cada tarifa indica quando paga.
 terms-free-then-fee = Cancele gratuitamente até { $until } (hora local). Depois disso, a taxa é de { $fee }.
 terms-fee = Se cancelar, a taxa é de { $fee }.

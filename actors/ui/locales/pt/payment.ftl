@@ -1,14 +1,14 @@
 schedule-name-now = Pagamento na reserva
 schedule-name-deposit = Sinal agora, o restante depois
 schedule-name-guarantee = Nada agora, cartão como garantia
-schedule-name-hotel = Pagamento no hotel, sem cartão
+schedule-name-hotel = Pagamento no hotel
 schedule-card = A cobrar no seu cartão em { $date }
 schedule-due = A pagar em { $date }
 schedule-company = Faturado à empresa ou ao organizador
 schedule-hotel = A pagar no hotel
 schedule-line = { $label }: { $amount }
 policy-payment-transfer = Antecipadamente, por transferência bancária, em { $currency }.
-policy-payment-at-hotel = No hotel, em { $currency }. Você não precisa de cartão para reservar.
+policy-payment-at-hotel = No hotel, em { $currency }.
 policy-payment-by-rate = Em { $currency }. Cada tarifa mostra quando você paga.
 terms-free-then-fee = Cancelamento grátis até { $until } (horário local). Depois, a taxa é de { $fee }.
 terms-fee = Se você cancelar, a taxa é de { $fee }.

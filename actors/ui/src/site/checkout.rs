@@ -3,8 +3,8 @@
 //!
 //! Its address contains the sealed offer, and `booked`: the number of the guest's [`Earlier`] bookings that the guest has seen.
 
-use contracts::reservations::{Awaited, Guest, Quote, Refusal, Reservation};
-use group::Failure;
+use contracts::reservations::{Awaited, Guest, GuestDetails, Hold, Quote, Refusal, Reservation};
+use group::{Call, Failure};
 use input::{Input, Int, Text};
 use poem::{Response, handler};
 use serde::Serialize;
@@ -12,8 +12,9 @@ use use_cases::booking;
 use use_cases::congestion::Channel;
 
 use super::card::{self, Attempt};
-use super::earlier::Earlier;
+use super::earlier::{self, Earlier};
 use super::guest_form::{self, GuestForm};
+use super::pay::limit_message;
 use super::{choose_rooms, confirm, details, lookup, sealed_offer};
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
 use crate::parts::countdown::{Countdown, countdown};
@@ -36,6 +37,9 @@ struct Parameters {
     /// Whether a limit has refused the booking, so that the page offers an enquiry.
     #[input(default)]
     limited: bool,
+    /// The [`limit_message`] that the form has shown.
+    #[input(Option<Text<1, 40>>)]
+    limit: Option<String>,
 }
 
 #[derive(Serialize)]
@@ -48,6 +52,8 @@ struct CheckoutPage<'a> {
     savings: Option<String>,
     extras: Vec<extras::ExtraField>,
     payment: PaymentTerms,
+    /// See [`limit_message`].
+    limit: Option<&'static str>,
     bank: card::CardFields,
     hold: Countdown,
     enquiry: Option<String>,
@@ -115,6 +121,28 @@ impl<'a> Checkout<'a> {
         Some(context.redirect_with(&enquiry, "heed", why))
     }
 
+    /// The hold that this visitor would get, for its limit of unpaid rooms. `None` for rooms that are paid at once, which have no limit,
+    /// and without an answer.
+    async fn preview(&self, context: &mut PageContext) -> Option<Result<Reservation, Refusal>> {
+        if self.quote.total > 0 && self.quote.due_now() == self.quote.total {
+            return None;
+        }
+        let hold = Hold {
+            quote: self.quote.clone(),
+            guest: Guest { name: String::new(), email: None, phone: None },
+            requests: None,
+            reference: None,
+            address: Some(context.site.dependencies.visitor_limits.hashed(context.address)),
+            details: GuestDetails::default(),
+            guest_names: Vec::new(),
+            has_verified_account: false,
+            return_url: None,
+        };
+        let call = context.as_visitor().await.ok()?;
+        let call = Call { deadline: call.deadline.min(tokio::time::Instant::now() + earlier::WAIT), ..call };
+        context.preview(&call, hold).await.ok()
+    }
+
     /// Shows the form again with its errors.
     async fn retry(&self, context: &mut PageContext, form: Form<GuestForm>) -> Result<Response, PageError> {
         let limited = if self.is_limited { "&limited=true" } else { "" };
@@ -157,7 +185,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
 #[handler]
 pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
-    let Parameters { offer, booked, once, by_transfer, .. } = fields.read::<Parameters>().0;
+    let Parameters { offer, booked, once, by_transfer, limit, .. } = fields.read::<Parameters>().0;
     let checkout = Checkout::open(&mut context, &offer).await?;
     if once.is_empty() {
         return Err(PageError::BadRequest);
@@ -169,15 +197,17 @@ pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Res
     let card = card::token(locale, form.typed("/payment_method")).map(str::to_owned);
     // A card number that was typed in place of a token is kept nowhere.
     form.fill("/payment_method", card.as_deref().unwrap_or_default());
-    let takes_card = Schedule::of_offer(quote).takes_card() && !by_transfer;
+    let takes_card = (Schedule::of_offer(quote).takes_card() || limit.is_some()) && !by_transfer;
     if takes_card && let Err(why) = &card {
         form.explain("/payment_method", why);
     }
     let card = card.as_deref().ok().filter(|_| takes_card);
+    // After a limit that was reached since, the hold needs more than the checkout has shown.
+    let card_for = |hold: &Reservation| card.filter(|_| limit_message(hold) == limit.as_deref());
     if checkout.earlier.are_news(booked) {
         return match checkout.earlier.same(quote, &booking.guest) {
             // A double click, whose first request may have ended before the payment.
-            Some(same) => pay(&mut context, same, card, by_transfer, &once).await,
+            Some(same) => pay(&mut context, same, card_for(same), by_transfer, &once).await,
             None => Ok(context.redirect(&address(&offer, 0))),
         };
     }
@@ -202,7 +232,7 @@ pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Res
     let held = booking::hold(context.client(), &keyed, Channel::Website, visitor, booking).await;
     let is_limited = matches!(&held, Err(Failure::Refused(refusal)) if refusal.invites_enquiry());
     match held {
-        Ok(held) => return pay(&mut context, &held, card, by_transfer, &once).await,
+        Ok(held) => return pay(&mut context, &held, card_for(&held), by_transfer, &once).await,
         Err(Failure::Refused(Refusal::AddressLimitReached { retry_after_secs })) => {
             let text = busy_network_text(&context, retry_after_secs);
             form.fail(text!(locale, "checkout-busy-network"), text);
@@ -246,8 +276,7 @@ async fn pay(
     let booking = format!("/bookings/{}", held.id);
     let call = context.as_visitor().await?;
     let card = match (held.awaited(), card) {
-        // After a limit, the hold needs more than the checkout has shown.
-        (Some(Awaited::Payment | Awaited::Card), Some(card)) if held.terms.unpaid_limit.is_none() => card,
+        (Some(Awaited::Payment | Awaited::Card), Some(card)) => card,
         (awaited, _) if awaited == Some(Awaited::Confirmation) || (by_transfer && held.awaits_card()) => {
             let after = confirm::send(context, &call, held, None, by_transfer).await?;
             return Ok(context.redirect(&confirm::next_step(&after)));
@@ -301,7 +330,22 @@ async fn page(
     let locale = context.locale;
     let now = context.hotel_now;
     form.offer("/arrival", details::arrival_choices(locale, profile.times.check_in));
-    let enquiry = checkout.is_limited.then(|| {
+    let mut is_limited = checkout.is_limited;
+    let (limit, schedule) = match checkout.preview(context).await {
+        Some(Ok(hold)) if hold.terms.unpaid_limit.is_some() => {
+            (limit_message(&hold), Schedule::of_hold(&hold, hold.due_now()))
+        }
+        preview => {
+            if let Some(Err(refusal @ Refusal::UnpaidLimitReached)) = preview
+                && form.is_valid()
+            {
+                form.fail(text!(locale, "enquiry-not-booked"), wording::for_guests(locale, &refusal));
+                is_limited = true;
+            }
+            (None, Schedule::at_checkout(quote, profile))
+        }
+    };
+    let enquiry = is_limited.then(|| {
         let typed = |path| Some(form.typed(path).to_owned());
         let guest =
             Guest { name: form.typed("/name").to_owned(), email: typed("/email"), phone: typed("/phone") };
@@ -314,7 +358,7 @@ async fn page(
         form.once =
             format!("once_{:032x}_{}", protocol::codec::hash128(&[sealed.as_bytes()]), earlier.count());
     }
-    let mut payment = Schedule::at_checkout(quote, profile).form(&profile.name, locale, now);
+    let mut payment = schedule.form(&profile.name, locale, now);
     payment.transfer.take_if(|_| !context.site.delivers_codes());
     let view = CheckoutPage {
         form,
@@ -325,6 +369,7 @@ async fn page(
         savings: savings(locale, quote),
         extras: hotel.extra_fields(quote, None, quote.guests),
         payment,
+        limit,
         bank,
         enquiry,
         hold: countdown(locale, "hold-price", quote.expires_at, now, "hold-price-expired"),

@@ -14,7 +14,7 @@ use crate::kit::{PageContext, PageError, template, text};
 use crate::parts::view::{HotelView, StaySummary};
 
 /// The form is also shown while the hotel's shard has no leader.
-const WAIT: Duration = Duration::from_secs(2);
+pub(super) const WAIT: Duration = Duration::from_secs(2);
 /// The most bookings that are read at a time.
 const LIMIT: u32 = 100;
 

@@ -92,10 +92,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     if change.is_some() || schedule.is_all_now() {
         (payment.button, payment.agreement) = (card::pay_label(locale, due), None);
     }
-    let limit = reservation.terms.unpaid_limit.filter(|_| change.is_none()).map(|limit| match limit {
-        UnpaidLimit::OfHotel => "pay-limit-of-hotel",
-        UnpaidLimit::OfGuest => "pay-limit-of-guest",
-    });
+    let limit = limit_message(reservation).filter(|_| change.is_none());
     let form = expected::view(&context, &fields, failure.as_ref().map(|failure| &*failure.code));
     let is_own_hold = change.is_none() && opened.hosted_at.is_none() && reservation.open_option().is_none();
     let is_stuck = is_own_hold && (limit.is_some() || form.failure.is_some());
@@ -150,6 +147,14 @@ pub(super) async fn submit(
         }
         Attempt::TooManyCards(_) => expected::retry(context, "pay-many-cards", "balance-many-cards"),
         Attempt::TooLate => context.redirect(&opened.href()),
+    })
+}
+
+/// The key of the message that explains why a hold needs more than the terms of its rate.
+pub(super) fn limit_message(hold: &Reservation) -> Option<&'static str> {
+    hold.terms.unpaid_limit.map(|limit| match limit {
+        UnpaidLimit::OfHotel => "pay-limit-of-hotel",
+        UnpaidLimit::OfGuest => "pay-limit-of-guest",
     })
 }
 

@@ -58,13 +58,17 @@ pub(super) fn require_possible(turn: &Turn<'_>, hold: &Reservation, now: Timesta
     check(turn, hold, payable, now).map(drop).map_err(|_| Refusal::UnpaidLimitReached)
 }
 
-/// Sets the limit on a new or changed hold whose payment would not confirm it, so that the guest is told
-/// early. Holds with nothing due now are checked at confirmation.
+/// Sets the limit on a new or changed hold that its terms would not confirm, so that the checkout's preview can ask for the card or the
+/// payment. Confirmation checks again, and only then counts the other bookings of the verified address.
 pub(in crate::booking) fn limit_hold(turn: &Turn<'_>, hold: &mut Reservation, now: Timestamp) {
     hold.terms.unpaid_limit = None;
-    if is_unpaid(hold) && hold.due_now() > 0 {
-        hold.terms.unpaid_limit = check(turn, hold, hold.due_now(), now).err();
+    if !is_unpaid(hold) || hold.terms.deposit.is_some() || turn.get(&BANK, &0) == Some(BankMode::None) {
+        return;
     }
+    // A guarantee has the card that the hotel's limit would ask for.
+    let is_guarantee = hold.due_now() == 0 && hold.needs_card();
+    let limit = check(turn, hold, hold.due_now(), now).err();
+    hold.terms.unpaid_limit = limit.filter(|limit| !(is_guarantee && *limit == UnpaidLimit::OfHotel));
 }
 
 /// Refuses a change to a confirmed reservation that adds unpaid rooms on any night and exceeds a limit.

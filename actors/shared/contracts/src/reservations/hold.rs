@@ -13,6 +13,7 @@ use crate::scope;
     reply = Reservation,
     route = Route::Slot(self.quote.hotel.slot()),
     access = Access::scopes(&[scope::RESERVATIONS_WRITE]).or_services(&["ui"]),
+    preview,
 )]
 pub struct Hold {
     /// Price and conditions, from an opened offer.
