@@ -62,19 +62,19 @@ async function guest(page, hasScripts, hotel, api, day) {
 
   // The error of a field, and then the last room goes to somebody else.
   await choose(stay(0, 2));
-  await who(page, "nobody");
-  await pay("4242 4242 4242 4242", { index: 0 });
+  await who(page, "late@guest");
+  await pay("4242 4242 4242 4242", "pm_card_visa");
   await seenAtField(page, "f-email");
   const { items: [{ offer }] } = await api("GET", `/v1/hotels/${hotel}/offers?${stay(0, 2)}`);
   await api("POST", "/v1/reservations", { offer, guest: { name: "Fay Faster", email: "fay@guest.example" } });
   await who(page, "late@guest.example");
-  await pay("4242 4242 4242 4242", { index: 0 });
+  await pay("4242 4242 4242 4242", "pm_card_visa");
   await seen(page, /sold out.*Nothing was charged/);
 
   // The failure of a form: a declined card.
   await choose(stay(5, 2));
   await who(page, "late@guest.example");
-  await pay("4000 0000 0000 0002", { index: 2 });
+  await pay("4000 0000 0000 0002", "pm_card_visa_chargeDeclined");
   await seen(page, /declined the card.*Nothing was charged/);
 
   if (!hasScripts) return;
@@ -101,7 +101,8 @@ async function clerk(page, hasScripts, hotel, day) {
   await page.locator("#f-email").fill("carla@guest");
   await page.locator("label.pay:has([value=later])").click();
   await press("Book");
-  await seenAtField(page, "f-email");
+  // This long form has a summary of its errors. Its script goes on to the first of them.
+  await (hasScripts ? seenAtField(page, "f-email") : seen(page, "Please check the marked fields"));
   await page.locator("#f-email").fill("");
   await press("Book");
   await seen(page, "The booking for Carla Caller is confirmed.");
@@ -118,7 +119,7 @@ async function clerk(page, hasScripts, hotel, day) {
 
   // A preview, and the save of a form at the end of a long page.
   await page.goto(`${desk}/rates?from=${inDays(day + 3)}`);
-  await page.locator("#f-price").fill("140");
+  await page.getByLabel("Price, Flexible").first().fill("140");
   await press("Preview");
   await seen(page, "would change");
   await press("Save the change");

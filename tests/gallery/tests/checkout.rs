@@ -167,9 +167,8 @@ async fn declined_cards_sold_out_rooms_and_3d_secure_are_handled() {
     change_first_room_type(&site, |_| CalendarChange { rooms: Some(Some(0)), ..CalendarChange::default() })
         .await;
     let sold_out = book(&mut browser, &checkout, "Ada", "a@b.example", "pm_card_visa").await;
-    assert!(sold_out.location.starts_with("/hotels/") && sold_out.location.ends_with("#rooms"));
-    let path = sold_out.location.trim_end_matches("#rooms").to_owned();
-    assert!(browser.get(&path).await.has("These rooms are sold out for the night of"));
+    assert!(sold_out.location.starts_with("/hotels/") && !sold_out.location.contains('#'));
+    assert!(browser.follow(&sold_out).await.has("These rooms are sold out for the night of"));
 
     let checkout = to_checkout(&mut browser).await;
     let paying = book(&mut browser, &checkout, "Ada", "a@b.example", "pm_card_visa_chargeDeclined").await;

@@ -36,7 +36,8 @@
     if (page.getElementById("work")) {
       // An open panel may show the booking that has changed.
       if (body) document.body.dispatchEvent(new CustomEvent("chart-changed"));
-      return replaceLists(page);
+      replaceLists(page);
+      return body && result.querySelector(".failed")?.focus();
     }
     // The action needs a decision on the booking, or the user has to sign in.
     const link = Object.assign(document.createElement("a"), { href: answer.url });

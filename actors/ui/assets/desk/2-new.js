@@ -8,7 +8,7 @@
     const [priced, arrival, name, book] = ["priced", "f-check_in", "f-name", "book"].map((id) => document.getElementById(id));
     const next = booking.elements.guest_id ? book : name;
     const hasStay = booking.elements.linked_room || "posted" in document.body.dataset || /check_in|nights/.test(location.search) || booking.closest("dialog");
-    (booking.querySelector("[aria-invalid]") ?? document.querySelector("[role=alert][tabindex]") ?? (hasStay ? next : arrival)).focus();
+    (booking.querySelector("[aria-invalid]") ?? (booking.closest("dialog") ?? document).querySelector("[autofocus]") ?? (hasStay ? next : arrival)).focus();
     booking.addEventListener("keydown", (event) => {
       if (event.key !== "Enter" || event.isComposing || !event.target.matches("input, select")) return;
       event.preventDefault();

@@ -122,7 +122,7 @@
     }
     // The invoice is printed next.
     if (sent?.querySelector("[value=with-invoice]")) all(root, "#invoices li > div > a").at(-1)?.focus();
-    root.querySelector("[aria-invalid], [role=alert]")?.focus();
+    root.querySelector("[aria-invalid], [role=alert], .outcome > .failed")?.focus();
   }
 
   // `options` has the form that is `sent` with its `button`, or else whether the panel `isNew`, and the `hash` to show.

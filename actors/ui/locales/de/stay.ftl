@@ -11,4 +11,3 @@ terms-not-free = Stornierung gegen Gebühr
 terms-all = Nicht erstattbar: Bei einer Stornierung behält das Hotel den vollen Betrag ein.
 terms-part = Bei einer Stornierung behält das Hotel { $kept } ein.
 
-refused-rooms-now = { $reason } Hier sehen Sie die jetzt verfügbaren Zimmer und Preise.

@@ -13,4 +13,3 @@ terms-not-free = Cancellation for a fee
 terms-all = If you cancel, the hotel keeps the whole amount.
 terms-part = If you cancel, the hotel keeps { $kept }.
 
-refused-rooms-now = { $reason } Here are the rooms and prices available now.

@@ -11,4 +11,3 @@ terms-not-free = Cancelación con cargo
 terms-all = No reembolsable: si cancela, el hotel retiene el importe completo.
 terms-part = Si cancela, el hotel retiene { $kept }.
 
-refused-rooms-now = { $reason } Estas son las habitaciones y los precios disponibles ahora.

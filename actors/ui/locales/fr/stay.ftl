@@ -11,4 +11,3 @@ terms-not-free = Annulation avec frais
 terms-all = Non remboursable : en cas d’annulation, l’hôtel retient la totalité du montant.
 terms-part = En cas d’annulation, l’hôtel retient { $kept }.
 
-refused-rooms-now = { $reason } Voici les chambres et les prix disponibles maintenant.

@@ -9,4 +9,3 @@ terms-non-refundable = Non rimborsabile
 terms-not-free = Cancellazione con penale
 terms-all = In caso di cancellazione l’hotel trattiene l’intero importo.
 terms-part = In caso di cancellazione l’hotel trattiene { $kept }.
-refused-rooms-now = { $reason } Ecco le camere e i prezzi disponibili ora.

@@ -11,4 +11,3 @@ terms-not-free = キャンセル料あり
 terms-all = 返金不可：キャンセル料は全額です。
 terms-part = キャンセル料は{ $kept }です。
 
-refused-rooms-now = { $reason } 現在ご予約いただける客室と料金は次のとおりです。

@@ -9,4 +9,3 @@ terms-non-refundable = Niet-restitueerbaar
 terms-not-free = Annuleren tegen kosten
 terms-all = Als u annuleert, houdt het hotel het hele bedrag in.
 terms-part = Als u annuleert, houdt het hotel { $kept } in.
-refused-rooms-now = { $reason } Dit zijn de kamers en prijzen die nu beschikbaar zijn.

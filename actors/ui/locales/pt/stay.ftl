@@ -11,4 +11,3 @@ terms-not-free = Cancelamento com taxa
 terms-all = Não reembolsável: se você cancelar, o hotel retém o valor total.
 terms-part = Se você cancelar, o hotel retém { $kept }.
 
-refused-rooms-now = { $reason } Estes são os quartos e preços disponíveis agora.

@@ -343,9 +343,11 @@ impl PageContext {
         )
     }
 
-    /// Redirects to a local path (303).
+    /// Redirects to a local path (303). With a message for that page, the fragment is left out: the browser would go there instead.
     pub fn redirect(&mut self, path: &str) -> Response {
         let path = local_path(path).unwrap_or("/");
+        let path =
+            path.split_once('#').filter(|_| self.session.flash.is_some()).map_or(path, |(page, _)| page);
         let location = HeaderValue::from_str(path).unwrap_or(HeaderValue::from_static("/"));
         let response = Response::builder().status(StatusCode::SEE_OTHER).header(header::LOCATION, location);
         self.with_session(response.header(header::CACHE_CONTROL, "no-store").finish())

@@ -96,6 +96,11 @@ pub(crate) fn refused(context: &mut PageContext, address: &str) -> poem::Respons
     retry_at(context, address, "pay-bad-card", "failed-another-card")
 }
 
+/// A reason why a booking or a payment was not made, and that the attempt has cost nothing.
+pub(crate) fn not_charged(locale: Locale, reason: String) -> String {
+    locale.language.join_sentences(&[reason, text!(locale, "cancelled-not-charged")])
+}
+
 /// Redirects to the payment page at `address`, which shows the new amount.
 pub(crate) fn amount_changed(context: &mut PageContext, address: &str) -> poem::Response {
     retry_at(context, address, "failed-amount", "failed-amount-text")

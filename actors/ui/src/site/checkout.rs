@@ -241,12 +241,14 @@ pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Res
         Err(Failure::KeyReused) => {
             form.fail(text!(locale, "checkout-again"), text!(locale, "checkout-again-text"));
         }
-        Err(Failure::Refused(refusal @ (Refusal::Invalid(_) | Refusal::SalesPaused))) => {
-            form.refuse(&refusal);
+        Err(Failure::Refused(refusal @ Refusal::Invalid(_))) => form.refuse(&refusal),
+        Err(Failure::Refused(refusal @ Refusal::SalesPaused)) => {
+            form.fail(wording::for_guests(locale, &refusal), text!(locale, "cancelled-not-charged"));
         }
         // Rooms that are sold out lead to the hotel's page, which has the other rooms, or else the enquiry.
         Err(Failure::Refused(refusal)) if is_limited && !matches!(refusal, Refusal::SoldOut { .. }) => {
-            form.fail(text!(locale, "enquiry-not-booked"), wording::for_guests(locale, &refusal));
+            let why = card::not_charged(locale, wording::for_guests(locale, &refusal));
+            form.fail(text!(locale, "enquiry-not-booked"), why);
         }
         Err(Failure::Refused(refusal)) => return back_to_hotel(&mut context, quote, &refusal).await,
         Err(failure) => return Err(failure.into()),
@@ -302,7 +304,7 @@ async fn back_to_hotel(
     refusal: &Refusal,
 ) -> Result<Response, PageError> {
     let why = wording::for_guests(context.locale, refusal);
-    context.flash("heed", text!(context.locale, "refused-rooms-now", reason = why));
+    context.flash("heed", card::not_charged(context.locale, why));
     let stay = quote.stay;
     let search = format!(
         "check_in={}&check_out={}&guests={}&rooms={}{}{}",
@@ -314,7 +316,7 @@ async fn back_to_hotel(
         crate::kit::parameter("promo_code", quote.promo_code.as_deref().unwrap_or_default())
     );
     Ok(context.redirect(&match quote.combined.is_empty() {
-        true => format!("/hotels/{}?{search}#rooms", quote.hotel),
+        true => format!("/hotels/{}?{search}", quote.hotel),
         false => choose_rooms::address(quote.hotel, &search, Some(quote)),
     }))
 }

@@ -10,7 +10,7 @@ use input::{Input, Text};
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::card::Due;
+use super::card::{Due, not_charged};
 use super::lookup::{self, OpenedBooking};
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, or_refusal, template, text};
 use crate::parts::countdown::{self, Countdown};
@@ -76,7 +76,8 @@ pub(super) async fn send(
         Ok(reservation) => Ok(reservation),
         // Nothing that the guest can do would confirm the hold, so its rooms are released.
         Err(refusal @ Refusal::UnpaidLimitReached) => {
-            context.flash("failed", wording::for_guests(context.locale, &refusal));
+            context
+                .flash("failed", not_charged(context.locale, wording::for_guests(context.locale, &refusal)));
             let cancel = Cancel {
                 reservation: hold.id,
                 expect: Some(hold.version),

@@ -63,6 +63,8 @@ struct HotelPage<'a> {
     is_outdated: bool,
     has_taxes_at_hotel: bool,
     no_offers: Option<NoOffers>,
+    /// Whether the guest has chosen the dates. Otherwise they are suggested.
+    has_dates: bool,
     /// For a search without an offer.
     enquiry: Option<String>,
 }
@@ -232,6 +234,7 @@ pub(super) async fn page(
         has_taxes_at_hotel: quotes().any(|quote| !quote.taxes_at_hotel.is_empty()),
         enquiry: (profile.active && offers.is_empty()).then(|| super::enquiry::of_search(id, &search)),
         no_offers,
+        has_dates: fields.has("check_in"),
     };
     context.show(&profile.name, &view)
 }

@@ -57,7 +57,12 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         if posted.is_some_and(|form| form.expected.starts_with(card::EXPECTED_CHANGE))
             && !change::was_made(reservation)
         {
-            context.flash("heed", text!(locale, "change-ended"));
+            // A payment that came too late is refunded, which the booking's page shows.
+            let latest = card::latest(&context, &opened.call, reservation.id).await?;
+            let was_paid = latest
+                .is_some_and(|payment| payment.failure.is_none() && is_of_change(reservation, &payment));
+            let ended = text!(locale, "change-ended");
+            context.flash("heed", if was_paid { ended } else { card::not_charged(locale, ended) });
         }
         return Ok(context.redirect(&confirm::next_step(reservation)));
     }
