@@ -163,7 +163,11 @@
   const prices = document.querySelector("details#calendar");
   if (prices) {
     const form = prices.closest("form"), close = () => { prices.open = false; prices.firstElementChild.focus(); };
-    onDateFields(form, (_, isByKey) => {
+    onDateFields(form, (field, isByKey) => {
+      // The calendar asks for the date of the field that was pressed.
+      const again = document.getElementById("calendar-again"), source = field.closest("[hx-get]"), { check_in: arrive } = form.elements;
+      if (field === arrive) again?.click();
+      else if (!again && arrive.value) window.htmx?.ajax("GET", source.getAttribute("hx-get"), { source, values: { set: `arrival=${arrive.value}` } });
       prices.open = true;
       prices.scrollIntoView({ block: "nearest" });
       if (isByKey) refocus(prices);
