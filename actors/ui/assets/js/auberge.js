@@ -206,6 +206,8 @@
     const dialog = make("dialog", { className: "calendar", onclick: ({ target, offsetX: x, offsetY: y }) => {
       if (target === dialog && (x < 0 || y < 0 || x > dialog.offsetWidth || y > dialog.offsetHeight)) dialog.close();
     } });
+    // The field also accepts a date that is past here, but not yet at a hotel further west.
+    const now = new Date(), earliest = [arrive.min, iso(new Date(now - now.getTimezoneOffset() * 60_000))].sort()[1];
     let year, month, from;
     const day = (number, later = 0) => new Date(Date.UTC(year, month + later, number));
     const pick = (date) => {
@@ -215,7 +217,7 @@
     };
     const cell = (date) => {
       const value = iso(date), isSelected = from ? value === from : value >= arrive.value && value <= leave.value;
-      const button = make("button", { id: `day-${value}`, value, disabled: value < arrive.min || value > arrive.max, ariaLabel: words(date, { dateStyle: "full" }), onclick: () => pick(value) }, date.getUTCDate());
+      const button = make("button", { id: `day-${value}`, value, disabled: value < earliest || value > arrive.max, ariaLabel: words(date, { dateStyle: "full" }), onclick: () => pick(value) }, date.getUTCDate());
       return make("td", { className: isSelected ? "selected" : "" }, button);
     };
     const table = (later) => {
@@ -231,14 +233,14 @@
       dialog.ariaLabel = (from ? leave : arrive).labels[0].textContent;
       dialog.replaceChildren(
         make("div", { className: "pages" }, make("h2", { className: "third" }, dialog.ariaLabel), make("button", { className: "linklike", onclick: () => dialog.close() }, texts.close)),
-        make("div", { className: "pages" }, turn("earlier", -1, iso(day(1)) <= arrive.min), turn("later", 1, iso(day(1, 2)) > arrive.max)),
+        make("div", { className: "pages" }, turn("earlier", -1, iso(day(1)) <= earliest), turn("later", 1, iso(day(1, 2)) > arrive.max)),
         make("div", { className: "months" }, table(0), table(1)));
       if (focused) refocus(dialog, focused);
     };
     previewRange(dialog);
     onDayKeys(dialog);
     onDateFields(form, (field) => {
-      const shown = new Date(arrive.value || arrive.min);
+      const shown = new Date(arrive.value || earliest);
       [year, month, from] = [shown.getUTCFullYear(), shown.getUTCMonth(), field === leave && arrive.value];
       draw();
       document.body.append(dialog);

@@ -49,7 +49,8 @@ pub(super) async fn home(mut context: PageContext, fields: Fields) -> Result<Res
         }
         Some(_) | None => Vec::new(),
     };
-    let search = SearchForm::from_fields(&fields, context.now, context.locale);
+    let zones = few.iter().flatten().map(|details| &*details.profile.time_zone);
+    let search = SearchForm::from_fields(&fields, context.now, context.locale).for_zones(zones, context.now);
     let hotels: Vec<_> = few.into_iter().flatten().map(|hotel| card(&context, hotel, &search)).collect();
     let query = search.query();
     let locale = context.locale;

@@ -155,7 +155,8 @@ pub(super) async fn page(
         return Ok(context.redirect(&address));
     }
     let invitation = invitation::read(&context, id, &mut fields).await;
-    let search = SearchForm::from_fields(&fields, context.hotel_now, context.locale);
+    let search = SearchForm::from_fields(&fields, context.hotel_now, context.locale)
+        .for_zones([&*hotel.profile.time_zone], context.hotel_now);
     let Found { offers, notice, unavailable } = match search.stay.filter(|_| search.is_valid()) {
         Some(stay) => offers(&context, id, stay, &search).await?,
         None => Found::default(),

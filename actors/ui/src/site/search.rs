@@ -123,7 +123,8 @@ impl SearchForm {
             guests,
             rooms: rooms.clamp(1, ROOMS_MAX),
             promo_code: search.promo_code,
-            first_day: today,
+            // The date in the last time zone. A page about certain hotels has a later one: see `for_zones`.
+            first_day: today_in(now.plus_secs(-12 * 3_600), "UTC"),
             last_day: today.plus_days(HORIZON_DAYS),
             errors: [("city", String::new()), ("dates", dates_error), ("guests", party_error)].into(),
             stay: stay.ok(),
@@ -155,6 +156,12 @@ impl SearchForm {
             form.first_day = form.first_day.min(check_in);
         }
         form
+    }
+
+    /// Offers no date that is past in all of these time zones.
+    pub fn for_zones<'a>(self, zones: impl IntoIterator<Item = &'a str>, now: Timestamp) -> Self {
+        let today = zones.into_iter().map(|zone| today_in(now, zone)).min();
+        Self { first_day: today.unwrap_or(self.first_day), ..self }
     }
 
     /// The request for a hotel's offers for this party, without the code.
