@@ -59,10 +59,9 @@ pub(super) fn card(context: &PageContext, search: &SearchForm, city: &City, hote
             offer.meal_plan.map(|meals| Fact { icon: "breakfast", label: guest_texts::meals(locale, meals) }),
         );
     }
-    // Beside the meals of the rate, the hotel's breakfast would read as a part of the price.
-    let has_meal_plan = hotel.offer.as_ref().is_some_and(|offer| offer.meal_plan.is_some());
+    // Beside a rate, the hotel's breakfast would read as a part of the price.
     let amenities = amenities(locale, &hotel.amenities);
-    facts.extend(amenities.filter(|fact| !has_meal_plan || fact.icon != "breakfast").take(4));
+    facts.extend(amenities.filter(|fact| hotel.offer.is_none() || fact.icon != "breakfast").take(4));
     let free_until = hotel.offer.as_ref().and_then(|offer| offer.free_cancellation_until);
     Card {
         href: destinations::hotel_href(hotel.id, search),
