@@ -64,16 +64,6 @@ async fn a_result_names_no_breakfast_that_its_rate_lacks() {
 }
 
 #[tokio::test]
-async fn italian_has_no_article_before_a_weekday() {
-    let site = Site::start().await;
-    let mut browser = Browser { language: "it", ..site.browser() };
-    let hotel = browser.get(&format!("/hotels/{}", gallery::hotel(0))).await;
-    let checkout = browser.get(&format!("/checkout?offer={}", hotel.hidden("offer"))).await;
-    assert!(checkout.has(" di ven ") || checkout.has(" da ven "), "{}", checkout.body);
-    assert!(!checkout.has("l ven "), "{}", checkout.body);
-}
-
-#[tokio::test]
 async fn regions_hotels_and_points_are_destinations() {
     let site = Site::start().await;
     let mut browser = site.browser();

@@ -4,7 +4,7 @@ use contracts::reservations::{CalendarChange, GetHotel, Nights, RestrictionsChan
 use domain::{Date, RoomType};
 use gallery::STAFF_EMAIL;
 
-use crate::browser::{Seen, escape};
+use crate::browser::{Browser, Seen, escape};
 use crate::desk_booking::open;
 use crate::site::{Site, TODAY};
 use crate::steps::{book, sign_in};
@@ -142,6 +142,15 @@ async fn the_desk_gives_the_reason() {
     sign_in(&mut staff, STAFF_EMAIL, &path).await;
     let page = open(&mut staff, &path).await;
     assert!(page.has("the minimum stay is 3 nights"), "{}", page.body);
+}
+
+#[tokio::test]
+async fn italian_has_no_article_before_a_weekday() {
+    let site = Site::start().await;
+    change_calendar(&site, 1, |_| CalendarChange { stop_sell: Some(true), ..CalendarChange::default() })
+        .await;
+    let page = Browser { language: "it", ..site.browser() }.get(&hotel_page(&dates(0, 2))).await;
+    assert!(page.has("la notte di lun 14 apr 2025"), "{}", page.body);
 }
 
 #[tokio::test]

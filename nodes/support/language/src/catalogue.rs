@@ -10,7 +10,7 @@ use intl_memoizer::concurrent::IntlLangMemoizer;
 use unic_langid::LanguageIdentifier;
 
 use crate::completeness::Variables;
-use crate::{Language, Locale, number, pseudo};
+use crate::{Language, Locale, italian, number, pseudo};
 
 /// The messages of a service in all languages. Shared between threads.
 #[derive(derive_more::Debug)]
@@ -103,7 +103,13 @@ impl Catalogue {
         }
         for bundle in [locale.language, Language::English].into_iter().map(|language| self.bundle(language)) {
             if let Some(pattern) = bundle.get_message(key).and_then(|message| message.value()) {
-                return bundle.format_pattern(pattern, Some(&arguments), &mut Vec::new()).into_owned();
+                let text = bundle.format_pattern(pattern, Some(&arguments), &mut Vec::new()).into_owned();
+                return values.iter().fold(text, |text, (_, value)| match value {
+                    Value::Text(value) if locale.language == Language::Italian => {
+                        italian::without_article(text, value)
+                    }
+                    _ => text,
+                });
             }
         }
         key.to_owned()

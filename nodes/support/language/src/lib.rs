@@ -16,6 +16,7 @@ mod catalogue;
 mod completeness;
 mod dates;
 mod fold;
+mod italian;
 mod locale;
 mod months;
 mod numbers;
