@@ -25,7 +25,7 @@ async fn checkout(site: &Site, browser: &mut Browser) -> Seen {
     let (mut hotel, expect) = (managed.hotel, Precondition::Version(managed.version));
     hotel.room_types[0].rate_plans[0].payment =
         PaymentTerms { due: PaymentDue::AtHotel, ..PaymentTerms::default() };
-    site.as_administrator(PutHotel { hotel, expect, rooms: Vec::new() }).await;
+    site.as_administrator(PutHotel::new(hotel, expect)).await;
     let page = open(browser, &format!("/hotels/{}", gallery::hotel(0))).await;
     assert!(page.has("Pay at the hotel") && !page.has("no card"), "only the checkout knows: {}", page.body);
     open(browser, &format!("/checkout?offer={}", page.hidden("offer"))).await

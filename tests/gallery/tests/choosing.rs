@@ -58,7 +58,7 @@ async fn a_result_names_no_breakfast_that_its_rate_lacks() {
     for plan in hotel.room_types.iter_mut().flat_map(|room| &mut room.rate_plans) {
         plan.meal_plan = None;
     }
-    site.as_administrator(PutHotel { hotel, expect, rooms: Vec::new() }).await;
+    site.as_administrator(PutHotel::new(hotel, expect)).await;
     let page = site.browser().get("/search?city=Lisbon").await;
     assert!(page.has("Casa da Graça") && !page.has("<bdi>Breakfast"), "{}", page.body);
 }

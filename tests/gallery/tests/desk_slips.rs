@@ -120,7 +120,7 @@ async fn a_block_of_singles_and_its_bookings_offer_a_room_for_one() {
     let (mut hotel, expect) = (managed.hotel, Precondition::Version(managed.version));
     hotel.room_types[1].sleeps = 1;
     let single = hotel.room_types[1].clone();
-    desk.site.as_administrator(PutHotel { hotel, expect, rooms: Vec::new() }).await;
+    desk.site.as_administrator(PutHotel::new(hotel, expect)).await;
     let check_in = desk.party.dates().check_out();
     let rooms = BlockRooms {
         rate_plan: single.rate_plans[0].id,
