@@ -51,7 +51,11 @@ async function guest(page, hasScripts, hotel, api, day) {
   await page.locator("#check_out").fill(inDays(day + 1));
   if (hasScripts) {
     await page.getByText("the minimum stay is 2 nights").waitFor();
-    assert.equal(await page.locator(":focus").getAttribute("id"), "check_out", "prices that update in place leave the focus");
+    assert.equal(
+      await page.locator(":focus").getAttribute("id"),
+      "check_out",
+      "prices that update in place leave the focus",
+    );
   }
   await page.locator("button[name=refresh]").click();
   await page.waitForURL(/refresh=/);
@@ -65,7 +69,9 @@ async function guest(page, hasScripts, hotel, api, day) {
   await who(page, "late@guest");
   await pay("4242 4242 4242 4242", "pm_card_visa");
   await seenAtField(page, "f-email");
-  const { items: [{ offer }] } = await api("GET", `/v1/hotels/${hotel}/offers?${stay(0, 2)}`);
+  const {
+    items: [{ offer }],
+  } = await api("GET", `/v1/hotels/${hotel}/offers?${stay(0, 2)}`);
   await api("POST", "/v1/reservations", { offer, guest: { name: "Fay Faster", email: "fay@guest.example" } });
   await who(page, "late@guest.example");
   await pay("4242 4242 4242 4242", "pm_card_visa");
@@ -129,16 +135,29 @@ async function clerk(page, hasScripts, hotel, day) {
 
 export async function notices() {
   const staff = await browser({ viewport });
-  const flexible = { name: "Flexible", amount: 10000, cancellation: { free_until_hours: 24, fee_percent: 100 }, restrictions: [{ min_stay: 2 }] };
-  const hotel = await manager(staff.page, { room_types: [{ name: "Double", sleeps: 2, rooms: 1, rate_plans: [flexible] }] });
+  const flexible = {
+    name: "Flexible",
+    amount: 10000,
+    cancellation: { free_until_hours: 24, fee_percent: 100 },
+    restrictions: [{ min_stay: 2 }],
+  };
+  const hotel = await manager(staff.page, {
+    room_types: [{ name: "Double", sleeps: 2, rooms: 1, rate_plans: [flexible] }],
+  });
   const api = await administrator(staff.page);
   await clerk(staff.page, true, hotel, 120);
   const cookies = await staff.context.cookies();
   await staff.context.close();
 
-  for (const [hasScripts, day] of [[true, 30], [false, 60]]) {
+  for (const [hasScripts, day] of [
+    [true, 30],
+    [false, 60],
+  ]) {
     // Without scripts, Playwright cannot wait for the end of a smooth scroll.
-    const { context, page } = await browser({ viewport, javaScriptEnabled: hasScripts, reducedMotion: hasScripts ? null : "reduce" }, `${PROFILE}-${day}`);
+    const { context, page } = await browser(
+      { viewport, javaScriptEnabled: hasScripts, reducedMotion: hasScripts ? null : "reduce" },
+      `${PROFILE}-${day}`,
+    );
     await guest(page, hasScripts, hotel, api, day);
     if (!hasScripts) {
       await context.addCookies(cookies);

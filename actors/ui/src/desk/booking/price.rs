@@ -104,7 +104,7 @@ pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
     if let Some(price) = price {
         match or_refusal(preview(&opened, stay, price).await)? {
             Ok((command, previewed)) => {
-                (cost, shown) = (Some(previewed), seal.pack(&SEALED, &(price, command)))
+                (cost, shown) = (Some(previewed), seal.pack(&SEALED, &(price, command)));
             }
             Err(refusal) => refused = Some(obstacle(context, &refusal)),
         }
