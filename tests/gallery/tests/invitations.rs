@@ -2,7 +2,9 @@
 
 use contracts::HotelRole;
 use contracts::reservations::{GetManagedHotel, Precondition, PutHotel};
-use contracts::users::{InviteStaff, ListStaff, RevokeInvitation, SetStaffRole, VerifyPassword};
+use contracts::users::{
+    InviteStaff, ListStaff, RevokeInvitation, Roles, SetRoles, SetStaffRole, VerifyPassword,
+};
 use domain::HotelId;
 use gallery::{EMAIL, PASSWORD, STAFF_EMAIL};
 use poem::http::StatusCode;
@@ -143,6 +145,16 @@ async fn a_member_who_accepts_another_role_has_it_unless_a_manager_has_decided_s
     site.as_administrator(invitation(HotelRole::Manager)).await;
     site.as_administrator(decision).await;
     assert!(open_invitation(&site, &mut browser).await.is_none());
+}
+
+#[tokio::test]
+async fn an_open_invitation_does_not_undo_a_later_decision_of_the_operator() {
+    let site = Site::start().await;
+    let hotel = colleague(&site, HotelRole::Receptionist).await.hotel;
+    site.as_administrator(InviteStaff { hotel, email: NEW.into(), role: HotelRole::Manager }).await;
+    let roles = Roles { hotels: [(hotel, HotelRole::Housekeeper)].into(), ..Roles::default() };
+    site.as_administrator(SetRoles { email: NEW.into(), roles, kept_hotels: Vec::new(), expect: None }).await;
+    assert!(open_invitation(&site, &mut site.browser()).await.is_none());
 }
 
 #[tokio::test]

@@ -136,5 +136,11 @@ pub(super) fn roles_changed(turn: &mut Turn<'_>, log: Log, user: UserId, account
 
 #[group::handler]
 fn set_roles_as_operator(turn: &mut Turn<'_>, request: SetRoles) -> Result<Account, Refusal> {
-    set_roles(turn, super::security_log::audit, request)
+    let before = account_by_email(turn, &request.email)?.1.roles.hotels;
+    let account = set_roles(turn, super::security_log::audit, request)?;
+    let after = &account.roles.hotels;
+    for hotel in before.keys().chain(after.keys()).filter(|hotel| before.get(hotel) != after.get(hotel)) {
+        super::staff::revoke_open(turn, &account.email, *hotel);
+    }
+    Ok(account)
 }

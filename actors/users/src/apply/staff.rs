@@ -92,7 +92,7 @@ fn revoke_invitation(turn: &mut Turn<'_>, request: &RevokeInvitation) -> Result<
 }
 
 /// Revokes the invitation to an address, if there is one. After a decision about a member's role, accepting it would undo that.
-fn revoke_open(turn: &mut Turn<'_>, email: &str, hotel: HotelId) {
+pub(super) fn revoke_open(turn: &mut Turn<'_>, email: &str, hotel: HotelId) {
     let key = (address_key(email), hotel);
     if let Some(invitation) = turn.get(&INVITATIONS, &key) {
         revoke(turn, &key, &invitation);
