@@ -83,7 +83,7 @@ fn the_rules_of_rate_plans_and_the_party_have_their_reasons() {
         "not the weekly rate's"
     );
     change_hotel(&bench, |hotel| {
-        hotel.room_types[0].rate_plans.iter_mut().for_each(|plan| plan.is_private = true)
+        hotel.room_types[0].rate_plans.iter_mut().for_each(|plan| plan.is_private = true);
     })
     .unwrap();
     assert_eq!(reason(&bench, &anyone, search(2, 2, 1)), Some(Unavailable::NoPrice));

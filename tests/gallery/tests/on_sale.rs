@@ -83,7 +83,7 @@ async fn the_first_stay_is_one_that_guests_are_offered() {
     };
     change(&site, |hotel| {
         for plan in &mut hotel.room_types[2].rate_plans {
-            plan.rules.restrictions = vec![not_on_saturdays.clone()];
+            plan.rules.restrictions = vec![not_on_saturdays];
         }
         hotel.room_types[1].rate_plans.iter_mut().for_each(|plan| plan.is_private = true);
     })

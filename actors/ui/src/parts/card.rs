@@ -98,7 +98,7 @@ pub(crate) fn refused(context: &mut PageContext, address: &str) -> poem::Respons
 
 /// A reason why a booking or a payment was not made, and that the attempt has cost nothing.
 pub(crate) fn not_charged(locale: Locale, reason: String) -> String {
-    locale.language.join_sentences(&[reason, text!(locale, "cancelled-not-charged")])
+    locale.language.join_sentences(&[reason, text!(locale, "pay-nothing-charged")])
 }
 
 /// Redirects to the payment page at `address`, which shows the new amount.

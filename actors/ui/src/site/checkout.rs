@@ -243,7 +243,7 @@ pub(super) async fn book(mut context: PageContext, fields: Fields) -> Result<Res
         }
         Err(Failure::Refused(refusal @ Refusal::Invalid(_))) => form.refuse(&refusal),
         Err(Failure::Refused(refusal @ Refusal::SalesPaused)) => {
-            form.fail(wording::for_guests(locale, &refusal), text!(locale, "cancelled-not-charged"));
+            form.fail(wording::for_guests(locale, &refusal), text!(locale, "pay-nothing-charged"));
         }
         // Rooms that are sold out lead to the hotel's page, which has the other rooms, or else the enquiry.
         Err(Failure::Refused(refusal)) if is_limited && !matches!(refusal, Refusal::SoldOut { .. }) => {

@@ -109,8 +109,9 @@ pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
             Err(refusal) => refused = Some(obstacle(context, &refusal)),
         }
     }
-    if is_unconfirmed && cost.is_some() {
-        form.fail(text!(locale, "desk-nothing-saved"), text!(locale, "desk-check-new-offers"));
+    if is_unconfirmed && price.is_some() {
+        let why = refused.take().unwrap_or_else(|| text!(locale, "desk-check-new-offers"));
+        form.fail(text!(locale, "desk-nothing-saved"), why);
     }
     let booked = reservation.as_quote();
     let (rooms, prices): (String, Vec<i64>) = match own {
