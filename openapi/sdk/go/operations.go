@@ -5721,7 +5721,7 @@ func (params *ListOffersParams) query() url.Values {
 // One item for each room type and rate plan that fits and is available. Each is a sealed quote of price, taxes
 // and cancellation policy, valid for 30 minutes. It does not hold the room. For 2 to 4 rooms and up to 10
 // guests, the last item is the cheapest combination of different rooms, if it costs less than all equal ones:
-// see `parts`.
+// see `parts`. If there are no items, `unavailable` has the reason.
 func (group *OffersAPI) List(ctx context.Context, hotelID string, params *ListOffersParams, options ...Option) (*OfferPage, error) {
 	return send[OfferPage](ctx, group.client, call{
 		method: http.MethodGet,

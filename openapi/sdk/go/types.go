@@ -4769,6 +4769,9 @@ type Hotel struct {
 	TransferDays *int32 `json:"transfer_days,omitempty"`
 	// Its texts in other languages, with at most 100,000 characters together.
 	Translations []Translation `json:"translations"`
+	// The percentage of its rooms on a night that visitors can book with neither a payment nor a card. Absent: the
+	// server's setting of this name, 50 by default. Raising it needs a recent sign-in. Only its staff is shown it.
+	UnguaranteedRoomsPercent *int32 `json:"unguaranteed_rooms_percent,omitempty"`
 	// When it was last changed.
 	UpdatedAt time.Time `json:"updated_at"`
 	// The VAT id, or another tax number, for invoices and receipts.
@@ -4919,6 +4922,10 @@ type HotelCreate struct {
 	// Its texts in other languages, with at most 100,000 characters together. An import that lacks it keeps the
 	// stored value.
 	Translations []Translation `json:"translations,omitempty"`
+	// The percentage of its rooms on a night that visitors can book with neither a payment nor a card. Absent: the
+	// server's setting of this name, 50 by default. Raising it needs a recent sign-in. Only its staff is shown it.
+	// An import that lacks it keeps the stored value.
+	UnguaranteedRoomsPercent *int32 `json:"unguaranteed_rooms_percent,omitempty"`
 	// The VAT id, or another tax number, for invoices and receipts. An import that lacks it keeps the stored value.
 	VatID string `json:"vat_id,omitempty"`
 	// Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that
@@ -5629,6 +5636,9 @@ type HotelUpdate struct {
 	TransferDays *Nullable[int32] `json:"transfer_days,omitempty"`
 	// Its texts in other languages, with at most 100,000 characters together.
 	Translations *[]Translation `json:"translations,omitempty"`
+	// The percentage of its rooms on a night that visitors can book with neither a payment nor a card. Absent: the
+	// server's setting of this name, 50 by default. Raising it needs a recent sign-in. Only its staff is shown it.
+	UnguaranteedRoomsPercent *Nullable[int32] `json:"unguaranteed_rooms_percent,omitempty"`
 	// The VAT id, or another tax number, for invoices and receipts.
 	VatID *Nullable[string] `json:"vat_id,omitempty"`
 	// Whether the fees for cancellations, no-shows, changes and early departures contain the VAT of the nights that
@@ -6694,6 +6704,9 @@ type OfferPage struct {
 	Items []Offer `json:"items"`
 	// The cursor of the next page; null after the last page.
 	NextCursor *string `json:"next_cursor"`
+	// Why a stay has no offers. Of the reasons of several room types and rate plans, it is the one that is easiest
+	// to overcome.
+	Unavailable *Unavailability `json:"unavailable,omitempty"`
 	// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
 	// again later, from the first page.
 	Unreachable []string `json:"unreachable,omitempty"`
@@ -10025,6 +10038,15 @@ type TrialBalance struct {
 	Date string `json:"date"`
 	// Whether that day is still open. Its balances can then change.
 	Preview bool `json:"preview"`
+}
+
+// Why a stay has no offers. Of the reasons of several room types and rate plans, it is the one that is easiest
+// to overcome.
+type Unavailability struct {
+	// The reason as an English sentence, with its date or its number of nights.
+	Detail string `json:"detail"`
+	// The kind of reason. With `too_few_rooms`, some rooms are free, but fewer than were requested.
+	Reason string `json:"reason"`
 }
 
 // The part of a payment's refunds for which staff has not yet chosen between a discount and a debt.

@@ -7084,6 +7084,10 @@ pub struct Hotel {
     /// Its texts in other languages, with at most 100,000 characters together.
     #[serde(rename = "translations")]
     pub translations: Vec<models::Translation>,
+    /// The percentage of its rooms on a night that visitors can book with neither a payment nor a card. Absent: the
+    /// server's setting of this name, 50 by default. Raising it needs a recent sign-in. Only its staff is shown it.
+    #[serde(rename = "unguaranteed_rooms_percent", skip_serializing_if = "Option::is_none")]
+    pub unguaranteed_rooms_percent: Option<i32>,
     /// When it was last changed.
     #[serde(rename = "updated_at")]
     pub updated_at: String,
@@ -7292,6 +7296,11 @@ pub struct HotelCreate {
     /// stored value.
     #[serde(rename = "translations", skip_serializing_if = "Option::is_none")]
     pub translations: Option<Vec<models::Translation>>,
+    /// The percentage of its rooms on a night that visitors can book with neither a payment nor a card. Absent: the
+    /// server's setting of this name, 50 by default. Raising it needs a recent sign-in. Only its staff is shown it.
+    /// An import that lacks it keeps the stored value.
+    #[serde(rename = "unguaranteed_rooms_percent", skip_serializing_if = "Option::is_none")]
+    pub unguaranteed_rooms_percent: Option<i32>,
     /// The VAT id, or another tax number, for invoices and receipts. An import that lacks it keeps the stored value.
     #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
     pub vat_id: Option<String>,
@@ -8316,6 +8325,10 @@ pub struct HotelUpdate {
     /// Its texts in other languages, with at most 100,000 characters together.
     #[serde(rename = "translations", skip_serializing_if = "Option::is_none")]
     pub translations: Option<Vec<models::Translation>>,
+    /// The percentage of its rooms on a night that visitors can book with neither a payment nor a card. Absent: the
+    /// server's setting of this name, 50 by default. Raising it needs a recent sign-in. Only its staff is shown it.
+    #[serde(rename = "unguaranteed_rooms_percent", skip_serializing_if = "Option::is_none")]
+    pub unguaranteed_rooms_percent: Option<Option<i32>>,
     /// The VAT id, or another tax number, for invoices and receipts.
     #[serde(rename = "vat_id", skip_serializing_if = "Option::is_none")]
     pub vat_id: Option<Option<String>>,
@@ -10912,6 +10925,10 @@ pub struct OfferPage {
     /// The cursor of the next page; null after the last page.
     #[serde(rename = "next_cursor")]
     pub next_cursor: Option<String>,
+    /// Why a stay has no offers. Of the reasons of several room types and rate plans, it is the one that is easiest
+    /// to overcome.
+    #[serde(rename = "unavailable", skip_serializing_if = "Option::is_none")]
+    pub unavailable: Option<models::Unavailability>,
     /// Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list
     /// again later, from the first page.
     #[serde(rename = "unreachable", skip_serializing_if = "Option::is_none")]
@@ -16145,6 +16162,18 @@ pub struct TrialBalance {
     /// Whether that day is still open. Its balances can then change.
     #[serde(rename = "preview")]
     pub preview: bool,
+}
+
+/// Why a stay has no offers. Of the reasons of several room types and rate plans, it is the one that is easiest
+/// to overcome.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Unavailability {
+    /// The reason as an English sentence, with its date or its number of nights.
+    #[serde(rename = "detail")]
+    pub detail: String,
+    /// The kind of reason. With `too_few_rooms`, some rooms are free, but fewer than were requested.
+    #[serde(rename = "reason")]
+    pub reason: String,
 }
 
 /// The part of a payment's refunds for which staff has not yet chosen between a discount and a debt.

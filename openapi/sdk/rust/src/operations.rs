@@ -4332,7 +4332,7 @@ impl OffersApi<'_> {
     /// One item for each room type and rate plan that fits and is available. Each is a sealed quote of price, taxes
     /// and cancellation policy, valid for 30 minutes. It does not hold the room. For 2 to 4 rooms and up to 10
     /// guests, the last item is the cheapest combination of different rooms, if it costs less than all equal ones:
-    /// see `parts`.
+    /// see `parts`. If there are no items, `unavailable` has the reason.
     pub fn list(&self, hotel_id: &str, params: &models::ListOffersParams) -> Request<models::OfferPage> {
         Request::new(self.0, Method::GET, "/v1/hotels/{hotel_id}/offers", &[&hotel_id], json).query(params)
     }

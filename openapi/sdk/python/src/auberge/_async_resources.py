@@ -3778,7 +3778,8 @@ class AsyncOffers(_Resource):
 
         One item for each room type and rate plan that fits and is available. Each is a sealed quote of price, taxes and
         cancellation policy, valid for 30 minutes. It does not hold the room. For 2 to 4 rooms and up to 10 guests, the last
-        item is the cheapest combination of different rooms, if it costs less than all equal ones: see `parts`.
+        item is the cheapest combination of different rooms, if it costs less than all equal ones: see `parts`. If there are no
+        items, `unavailable` has the reason.
 
         - `check_in`: The check-in date, local to the hotel
         - `check_out`: The check-out date

@@ -7542,6 +7542,21 @@ class TrialBalance(Model):
     """
 
 
+class Unavailability(Model):
+    """
+    Why a stay has no offers. Of the reasons of several room types and rate plans, it is the one that is easiest to overcome.
+    """
+
+    detail: str
+    """
+    The reason as an English sentence, with its date or its number of nights.
+    """
+    reason: str
+    """
+    The kind of reason. With `too_few_rooms`, some rooms are free, but fewer than were requested.
+    """
+
+
 class UnexplainedRefund(Model):
     """
     The part of a payment's refunds for which staff has not yet chosen between a discount and a debt.
@@ -16073,6 +16088,11 @@ class HotelUpdate(Model):
     """
     Its texts in other languages, with at most 100,000 characters together.
     """
+    unguaranteed_rooms_percent: int | None = None
+    """
+    The percentage of its rooms on a night that visitors can book with neither a payment nor a card. Absent: the server's setting of
+    this name, 50 by default. Raising it needs a recent sign-in. Only its staff is shown it.
+    """
     vat_id: str | None = None
     """
     The VAT id, or another tax number, for invoices and receipts.
@@ -16448,6 +16468,7 @@ class OfferPage(Model):
     """
     The cursor of the next page; null after the last page.
     """
+    unavailable: Unavailability | None = None
     unreachable: list[str] | None = None
     """
     Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
@@ -17895,6 +17916,11 @@ class Hotel(Model):
     """
     Its texts in other languages, with at most 100,000 characters together.
     """
+    unguaranteed_rooms_percent: int | None = None
+    """
+    The percentage of its rooms on a night that visitors can book with neither a payment nor a card. Absent: the server's setting of
+    this name, 50 by default. Raising it needs a recent sign-in. Only its staff is shown it.
+    """
     updated_at: datetime
     """
     When it was last changed.
@@ -18115,6 +18141,11 @@ class HotelCreate(Model):
     translations: list[Translation] | None = None
     """
     Its texts in other languages, with at most 100,000 characters together. An import that lacks it keeps the stored value.
+    """
+    unguaranteed_rooms_percent: int | None = None
+    """
+    The percentage of its rooms on a night that visitors can book with neither a payment nor a card. Absent: the server's setting of
+    this name, 50 by default. Raising it needs a recent sign-in. Only its staff is shown it. An import that lacks it keeps the stored value.
     """
     vat_id: str | None = None
     """

@@ -2752,7 +2752,8 @@ export class OffersResource extends Resource {
    *
    * One item for each room type and rate plan that fits and is available. Each is a sealed quote of price, taxes and
    * cancellation policy, valid for 30 minutes. It does not hold the room. For 2 to 4 rooms and up to 10 guests, the last
-   * item is the cheapest combination of different rooms, if it costs less than all equal ones: see `parts`.
+   * item is the cheapest combination of different rooms, if it costs less than all equal ones: see `parts`. If there are no
+   * items, `unavailable` has the reason.
    */
   list(hotelId: string, query: types.ListOffersQuery, options?: CallOptions): Pages<types.OfferPage> {
     return this.transport.pages({ method: "GET", path: path`/v1/hotels/${hotelId}/offers`, query }, options);

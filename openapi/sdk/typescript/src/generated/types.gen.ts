@@ -7727,6 +7727,11 @@ export type Hotel = {
      */
     translations: Array<Translation>;
     /**
+     * The percentage of its rooms on a night that visitors can book with neither a payment nor a card. Absent: the server's setting of
+     * this name, 50 by default. Raising it needs a recent sign-in. Only its staff is shown it.
+     */
+    unguaranteed_rooms_percent?: number;
+    /**
      * When it was last changed.
      */
     updated_at: string;
@@ -7964,6 +7969,11 @@ export type HotelCreate = {
      * Its texts in other languages, with at most 100,000 characters together. An import that lacks it keeps the stored value.
      */
     translations?: Array<Translation>;
+    /**
+     * The percentage of its rooms on a night that visitors can book with neither a payment nor a card. Absent: the server's setting of
+     * this name, 50 by default. Raising it needs a recent sign-in. Only its staff is shown it. An import that lacks it keeps the stored value.
+     */
+    unguaranteed_rooms_percent?: number;
     /**
      * The VAT id, or another tax number, for invoices and receipts. An import that lacks it keeps the stored value.
      */
@@ -9190,6 +9200,11 @@ export type HotelUpdate = {
      * Its texts in other languages, with at most 100,000 characters together.
      */
     translations?: Array<Translation>;
+    /**
+     * The percentage of its rooms on a night that visitors can book with neither a payment nor a card. Absent: the server's setting of
+     * this name, 50 by default. Raising it needs a recent sign-in. Only its staff is shown it.
+     */
+    unguaranteed_rooms_percent?: number | null;
     /**
      * The VAT id, or another tax number, for invoices and receipts.
      */
@@ -10915,6 +10930,7 @@ export type OfferPage = {
      * The cursor of the next page; null after the last page.
      */
     next_cursor: string | null;
+    unavailable?: Unavailability;
     /**
      * Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
      */
@@ -16728,6 +16744,20 @@ export type TrialBalance = {
      * Whether that day is still open. Its balances can then change.
      */
     preview: boolean;
+};
+
+/**
+ * Why a stay has no offers. Of the reasons of several room types and rate plans, it is the one that is easiest to overcome.
+ */
+export type Unavailability = {
+    /**
+     * The reason as an English sentence, with its date or its number of nights.
+     */
+    detail: string;
+    /**
+     * The kind of reason. With `too_few_rooms`, some rooms are free, but fewer than were requested.
+     */
+    reason: string;
 };
 
 /**

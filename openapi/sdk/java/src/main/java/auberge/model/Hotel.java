@@ -107,6 +107,8 @@ public final class Hotel {
 
     @JsonProperty("translations") private List<Translation> translations;
 
+    @JsonProperty("unguaranteed_rooms_percent") private Integer unguaranteedRoomsPercent;
+
     @JsonProperty("updated_at") private Instant updatedAt;
 
     @JsonProperty("vat_id") private String vatId;
@@ -764,6 +766,20 @@ public final class Hotel {
     /** Sets {@link #translations()}. */
     public Hotel translations(List<Translation> translations) {
         this.translations = translations;
+        return this;
+    }
+
+    /**
+     * The percentage of its rooms on a night that visitors can book with neither a payment nor a card. Absent: the
+     * server's setting of this name, 50 by default. Raising it needs a recent sign-in. Only its staff is shown it.
+     */
+    public Integer unguaranteedRoomsPercent() {
+        return unguaranteedRoomsPercent;
+    }
+
+    /** Sets {@link #unguaranteedRoomsPercent()}. */
+    public Hotel unguaranteedRoomsPercent(int unguaranteedRoomsPercent) {
+        this.unguaranteedRoomsPercent = unguaranteedRoomsPercent;
         return this;
     }
 

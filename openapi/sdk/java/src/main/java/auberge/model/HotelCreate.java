@@ -102,6 +102,8 @@ public final class HotelCreate {
 
     @JsonProperty("translations") private List<Translation> translations;
 
+    @JsonProperty("unguaranteed_rooms_percent") private Integer unguaranteedRoomsPercent;
+
     @JsonProperty("vat_id") private String vatId;
 
     @JsonProperty("vat_on_fees") private Boolean vatOnFees;
@@ -742,6 +744,21 @@ public final class HotelCreate {
     /** Sets {@link #translations()}. */
     public HotelCreate translations(List<Translation> translations) {
         this.translations = translations;
+        return this;
+    }
+
+    /**
+     * The percentage of its rooms on a night that visitors can book with neither a payment nor a card. Absent: the
+     * server's setting of this name, 50 by default. Raising it needs a recent sign-in. Only its staff is shown it.
+     * An import that lacks it keeps the stored value.
+     */
+    public Integer unguaranteedRoomsPercent() {
+        return unguaranteedRoomsPercent;
+    }
+
+    /** Sets {@link #unguaranteedRoomsPercent()}. */
+    public HotelCreate unguaranteedRoomsPercent(int unguaranteedRoomsPercent) {
+        this.unguaranteedRoomsPercent = unguaranteedRoomsPercent;
         return this;
     }
 

@@ -95,6 +95,8 @@ public final class HotelUpdate {
 
     @JsonProperty("translations") private List<Translation> translations;
 
+    @JsonProperty("unguaranteed_rooms_percent") private Optional<Integer> unguaranteedRoomsPercent;
+
     @JsonProperty("vat_id") private Optional<String> vatId;
 
     @JsonProperty("vat_on_fees") private Boolean vatOnFees;
@@ -455,6 +457,15 @@ public final class HotelUpdate {
      */
     public HotelUpdate translations(List<Translation> translations) {
         this.translations = translations;
+        return this;
+    }
+
+    /**
+     * The percentage of its rooms on a night that visitors can book with neither a payment nor a card. Absent: the
+     * server's setting of this name, 50 by default. Raising it needs a recent sign-in. Only its staff is shown it.
+     */
+    public HotelUpdate unguaranteedRoomsPercent(Integer unguaranteedRoomsPercent) {
+        this.unguaranteedRoomsPercent = Optional.ofNullable(unguaranteedRoomsPercent);
         return this;
     }
 

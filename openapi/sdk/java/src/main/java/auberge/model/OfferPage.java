@@ -12,6 +12,8 @@ public final class OfferPage {
 
     @JsonProperty("next_cursor") private String nextCursor;
 
+    @JsonProperty("unavailable") private Unavailability unavailable;
+
     @JsonProperty("unreachable") private List<String> unreachable;
 
     /**
@@ -37,6 +39,20 @@ public final class OfferPage {
     /** Sets {@link #nextCursor()}. */
     public OfferPage nextCursor(String nextCursor) {
         this.nextCursor = nextCursor;
+        return this;
+    }
+
+    /**
+     * Why a stay has no offers. Of the reasons of several room types and rate plans, it is the one that is easiest
+     * to overcome.
+     */
+    public Unavailability unavailable() {
+        return unavailable;
+    }
+
+    /** Sets {@link #unavailable()}. */
+    public OfferPage unavailable(Unavailability unavailable) {
+        this.unavailable = unavailable;
         return this;
     }
 
