@@ -52,26 +52,6 @@ async fn fail_refunds(site: &Site, reservation: ReservationId) {
 }
 
 #[tokio::test]
-async fn a_failed_refund_of_a_free_cancellation_is_still_owed() {
-    let site = Site::start().await;
-    let id = site.book(Status::Confirmed).await;
-    let (mut browser, _) = with_link(&site, id).await;
-    let page = open(&mut browser, &format!("/bookings/{id}/cancel")).await;
-    submit(&mut browser, &page.body, "/cancel", &[]).await;
-    let total = euros(site.reservation(id).await.booked_total());
-    fail_refunds(&site, id).await;
-
-    let page = with_link(&site, id).await.1;
-    assert!(!page.has("The hotel keeps") && !page.has("has been refunded"), "{}", page.body);
-    let text = format!(
-        "There is no cancellation fee. {total} has been paid. A refund of {total} has failed, and the hotel still owes this amount."
-    );
-    assert!(page.has(&text), "{}", page.body);
-    let pdf = pdf(&site, id).await;
-    assert!(pdf.contains(&text), "{pdf}");
-}
-
-#[tokio::test]
 async fn a_failed_refund_is_mailed_once_to_the_guest_and_to_the_hotel() {
     let site = Site::start().await;
     let family = site.mailing_hotel().await.two_rooms("en").await;
@@ -87,57 +67,6 @@ async fn a_failed_refund_is_mailed_once_to_the_guest_and_to_the_hotel() {
         let [mail] = &mails(&site, to, "Refund failed")[..] else { panic!("not one mail to {to}") };
         let owed = format!("A refund of {deposit} has failed, and the hotel still owes this amount.");
         assert!(mail.text.contains(&owed) && mail.attachments.is_empty(), "{}", mail.text);
-    }
-}
-
-#[tokio::test]
-async fn the_page_the_confirmation_and_the_mail_have_the_same_fee_payment_and_refund() {
-    let site = Site::start().await;
-    let reservation = site.book(Status::Confirmed).await;
-    let total = site.reservation(reservation).await.booked_total();
-    let penalty = Some(Money::new(1_000, Currency::EUR));
-    site.as_administrator(Cancel { reservation, expect: None, penalty, refunds_at_day_end: true }).await;
-
-    let text = format!(
-        "The cancellation fee is €10.00. {} has been paid. A refund of {} to the original payment method is in progress. The refund is sent on",
-        euros(total),
-        euros(total - 1_000)
-    );
-    let page = with_link(&site, reservation).await.1;
-    assert!(!page.has("You paid"), "{}", page.body);
-    let mail = mails(&site, gallery::EMAIL, "is cancelled").remove(0);
-    for shown in [page.body, pdf(&site, reservation).await, mail.text, mail.html] {
-        assert!(shown.contains(&text), "{text} is not in {shown}");
-    }
-}
-
-#[tokio::test]
-async fn a_no_show_names_its_fee_and_the_part_that_is_not_paid() {
-    let site = Site::start().await;
-    let booking = site.mailing_hotel().await.unpaid_in(1, "en").await;
-    site.advance_hotel_clock(booking.hotel, booking.policy().guest_until.plus_secs(-3_600)).await;
-    let fee = euros(site.as_administrator(NoShow::all(booking.id)).await.penalty());
-
-    let text = format!("The no-show fee is {fee}. {fee} is still to be paid.");
-    for shown in [with_link(&site, booking.id).await.1.body, pdf(&site, booking.id).await] {
-        assert!(shown.contains(&text), "{text} is not in {shown}");
-    }
-}
-
-#[tokio::test]
-async fn a_failed_refund_of_a_change_is_on_the_page_and_in_the_confirmation() {
-    let site = Site::start().await;
-    let booking = site.reservation(site.book(Status::Confirmed).await).await;
-    let (mut browser, _) = with_link(&site, booking.id).await;
-    let earlier = booking.dates().check_out().plus_days(-1);
-    let page = open(&mut browser, &format!("/bookings/{}/change?check_out={earlier}", booking.id)).await;
-    choose_first(&mut browser, &page).await;
-    let refund = booking.booked_total() - site.reservation(booking.id).await.booked_total();
-    fail_refunds(&site, booking.id).await;
-
-    let text = format!("A refund of {} has failed, and the hotel still owes this amount.", euros(refund));
-    for shown in [with_link(&site, booking.id).await.1.body, pdf(&site, booking.id).await] {
-        assert!(shown.contains(&text), "{text} is not in {shown}");
     }
 }
 
@@ -212,4 +141,79 @@ async fn a_guest_who_has_paid_in_cash_is_promised_no_refund_to_a_card() {
     assert!(page.has("€100.00") && !page.has("your card"), "{}", page.body);
     let page = submit(&mut browser, &page.body, "/cancel", &[]).await;
     assert!(page.has("€100.00 has been paid. The hotel owes a refund of €100.00"), "{}", page.body);
+}
+
+mod with_tools {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_failed_refund_of_a_free_cancellation_is_still_owed() {
+        let site = Site::start().await;
+        let id = site.book(Status::Confirmed).await;
+        let (mut browser, _) = with_link(&site, id).await;
+        let page = open(&mut browser, &format!("/bookings/{id}/cancel")).await;
+        submit(&mut browser, &page.body, "/cancel", &[]).await;
+        let total = euros(site.reservation(id).await.booked_total());
+        fail_refunds(&site, id).await;
+
+        let page = with_link(&site, id).await.1;
+        assert!(!page.has("The hotel keeps") && !page.has("has been refunded"), "{}", page.body);
+        let text = format!(
+            "There is no cancellation fee. {total} has been paid. A refund of {total} has failed, and the hotel still owes this amount."
+        );
+        assert!(page.has(&text), "{}", page.body);
+        let pdf = pdf(&site, id).await;
+        assert!(pdf.contains(&text), "{pdf}");
+    }
+
+    #[tokio::test]
+    async fn the_page_the_confirmation_and_the_mail_have_the_same_fee_payment_and_refund() {
+        let site = Site::start().await;
+        let reservation = site.book(Status::Confirmed).await;
+        let total = site.reservation(reservation).await.booked_total();
+        let penalty = Some(Money::new(1_000, Currency::EUR));
+        site.as_administrator(Cancel { reservation, expect: None, penalty, refunds_at_day_end: true }).await;
+
+        let text = format!(
+            "The cancellation fee is €10.00. {} has been paid. A refund of {} to the original payment method is in progress. The refund is sent on",
+            euros(total),
+            euros(total - 1_000)
+        );
+        let page = with_link(&site, reservation).await.1;
+        assert!(!page.has("You paid"), "{}", page.body);
+        let mail = mails(&site, gallery::EMAIL, "is cancelled").remove(0);
+        for shown in [page.body, pdf(&site, reservation).await, mail.text, mail.html] {
+            assert!(shown.contains(&text), "{text} is not in {shown}");
+        }
+    }
+
+    #[tokio::test]
+    async fn a_no_show_names_its_fee_and_the_part_that_is_not_paid() {
+        let site = Site::start().await;
+        let booking = site.mailing_hotel().await.unpaid_in(1, "en").await;
+        site.advance_hotel_clock(booking.hotel, booking.policy().guest_until.plus_secs(-3_600)).await;
+        let fee = euros(site.as_administrator(NoShow::all(booking.id)).await.penalty());
+
+        let text = format!("The no-show fee is {fee}. {fee} is still to be paid.");
+        for shown in [with_link(&site, booking.id).await.1.body, pdf(&site, booking.id).await] {
+            assert!(shown.contains(&text), "{text} is not in {shown}");
+        }
+    }
+
+    #[tokio::test]
+    async fn a_failed_refund_of_a_change_is_on_the_page_and_in_the_confirmation() {
+        let site = Site::start().await;
+        let booking = site.reservation(site.book(Status::Confirmed).await).await;
+        let (mut browser, _) = with_link(&site, booking.id).await;
+        let earlier = booking.dates().check_out().plus_days(-1);
+        let page = open(&mut browser, &format!("/bookings/{}/change?check_out={earlier}", booking.id)).await;
+        choose_first(&mut browser, &page).await;
+        let refund = booking.booked_total() - site.reservation(booking.id).await.booked_total();
+        fail_refunds(&site, booking.id).await;
+
+        let text = format!("A refund of {} has failed, and the hotel still owes this amount.", euros(refund));
+        for shown in [with_link(&site, booking.id).await.1.body, pdf(&site, booking.id).await] {
+            assert!(shown.contains(&text), "{text} is not in {shown}");
+        }
+    }
 }

@@ -415,7 +415,7 @@
   }
 
   for (const button of all("[data-print]")) button.addEventListener("click", () => print());
-  // A message has `autofocus` (kit/notices.html), which a browser ignores if the address has a fragment.
+  // A message has `autofocus` (kit/messages.html), which a browser ignores if the address has a fragment.
   if (document.activeElement === document.body) document.querySelector("[autofocus]")?.focus();
   // htmx would focus it too, in a part that is updated while the user types. The quote is that of the attribute before: texts have none.
   document.addEventListener("htmx:beforeSwap", ({ detail }) => { detail.serverResponse = detail.serverResponse.replaceAll('" autofocus', '"'); });

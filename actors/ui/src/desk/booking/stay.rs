@@ -34,7 +34,7 @@ struct Sealed {
     cost: u128,
 }
 
-const SEALED: token::Packed<Sealed> = token::Packed::named("desk-change");
+const SEALED: token::Packed<Sealed> = token::Packed::named("desk-change-offer");
 
 pub(super) fn add_to(routes: Route) -> Route {
     routes
