@@ -1,13 +1,14 @@
 //! A bank that fails in part, lacks a permission, or belongs to a newer instance; and how often it is read.
 
-use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use contracts::payments::*;
-use domain::PaymentId;
+use domain::{PaymentId, RefundId};
 use futures::future::BoxFuture;
-use payments::{Bank, BankRequest, BankResponse, BankSettings, Transport};
+use group::{EffectContext, Effects, Outcome};
+use payments::{Bank, BankEffects, BankRequest, BankResponse, BankSettings, Effect, Transport};
 use protocol::Timestamp;
 use sandbox_bank::{Fault, Operation};
 
@@ -62,6 +63,46 @@ async fn an_idle_store_reads_five_lists_an_hour() {
     }
     // With the four probes of each hour, 6,696 in a month.
     assert_eq!(empty.0.load(Ordering::Relaxed), 3 * 5);
+}
+
+/// Has only empty lists, and fails when it is asked for the epoch.
+struct BankWithoutEpoch;
+
+impl Transport for BankWithoutEpoch {
+    fn send(&self, request: BankRequest) -> BoxFuture<'_, BankResponse> {
+        let response = if request.path == "/v1/customers" {
+            Err("timeout".into())
+        } else {
+            Ok((200, br#"{"data":[]}"#.to_vec()))
+        };
+        Box::pin(async { response })
+    }
+}
+
+/// Tries a refund in place of any effect, and keeps the reason for its retry.
+struct RefundAttempt(BankEffects, Arc<OnceLock<String>>);
+
+impl Effects<payments::Payments> for RefundAttempt {
+    async fn perform(&self, context: &EffectContext, _: Effect) -> Outcome<Command> {
+        let (payment, refund) = (PaymentId(5), RefundId(6));
+        let refund = Effect::Refund { payment, refund, intent: "pi_1".into(), amount: euros(900) };
+        if let Outcome::Retry(why) = self.0.perform(context, refund).await {
+            self.1.get_or_init(|| why);
+        }
+        Outcome::Done
+    }
+}
+
+#[tokio::test]
+async fn the_retry_of_a_refund_gives_its_reason_once() {
+    let (world, why) = (World::new().await, Arc::new(OnceLock::new()));
+    let settings =
+        BankSettings { base_url: String::new(), secret_key: String::new(), sandbox: true, timeout: None };
+    let effects = BankEffects::new(Bank::with_transport(settings, Arc::new(BankWithoutEpoch)));
+    world.services.add(payments::Payments, RefundAttempt(effects, Arc::clone(&why)));
+    world.services.client().call(&world.call(&own()), StartReconciliation).await.expect("it starts");
+    world.services.settle().await;
+    assert_eq!(why.get().map(String::as_str), Some("the bank is unavailable: timeout"));
 }
 
 #[tokio::test]

@@ -179,7 +179,7 @@ fn a_fee_is_refused_by_name_if_it_is_not_the_hotels_or_does_not_fit() {
     let (paid, partners) = (paid(&bench, &ann), paid(&bench, &agency));
     let dollars = Some(Money::new(100, "USD".parse().unwrap()));
     let elsewhere = staff(hotel_in("other", "UTC").id);
-    let range = "The fee must be between 0 and the amount paid. The maximum is 21,000 minor units.";
+    let range = "The fee must be between 0 and the amount paid, or the price if the guest may pay later. The maximum is 21,000 minor units.";
     let table = [
         (&ann, paid.id, euros(0), "fee", "Only the hotel may set the cancellation fee."),
         (&agency, partners.id, euros(0), "fee", "Only the hotel may set the cancellation fee."),

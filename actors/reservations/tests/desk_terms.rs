@@ -303,6 +303,16 @@ fn an_option_is_accepted_by_word_or_by_its_deposit_or_declined() {
 }
 
 #[test]
+fn the_hotel_s_mail_about_a_declined_option_does_not_delay_the_guest_s_mails() {
+    let bench = open_inn(|_| ());
+    let option = book(&bench, FLEXIBLE, DeskPayment::AtHotel, until("2026-12-10"));
+    cancel(&bench, &bearer(&option), option.id).unwrap();
+    let [of_guest, of_hotel] = [Recipient::Guest, Recipient::Hotel].map(|to| mail_keys(&bench, to));
+    assert_eq!((of_guest.len(), of_hotel.len()), (1, 1));
+    assert_ne!(of_guest, of_hotel);
+}
+
+#[test]
 fn an_option_follows_a_test_clock_and_outlives_it() {
     let (bench, hotel) = (open_inn(|_| ()), hotel().id);
     let options =

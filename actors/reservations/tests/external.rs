@@ -135,6 +135,7 @@ fn an_overbooking_is_recorded_and_reported() {
         |id, stay| record(&bench, external(portal(id, 1), ExternalStatus::Confirmed, stay, 9_000, 0));
     let (first, second) = (deliver("A", nights("2026-12-24", 2)), deliver("B", nights("2026-12-25", 2)));
     assert_eq!((first.overbooked, second.overbooked), (vec![], vec![date("2026-12-25")]));
+    assert_eq!(mail_keys(&bench, Recipient::Hotel), [second.reservation.0 ^ 1], "not the guest's key");
     let occasion = Occasion::Overbooked { version: 1 };
     assert_eq!(
         bench.effects(),

@@ -44,6 +44,22 @@ fn booking(offer: &Value) -> Value {
 }
 
 #[tokio::test]
+async fn the_night_audit_names_the_room_types_that_visitors_cannot_book() {
+    let (api, path) = (opened().await, format!("/v1/hotels/{}", hotel()));
+    let audit = async || api.get(&staff(hotel()), &format!("{path}/night-audit")).await.json;
+    let before = audit().await;
+    assert_eq!([&before["unbookable_room_type_ids"], &before["unguaranteed_limit_dates"]], [&json!([]); 2]);
+
+    let double = offers(&api, 5, 2).await[0]["room_type_id"].clone();
+    let calendar = format!("{path}/room-types/{}/calendar", double.as_str().unwrap());
+    let (from, to) = (today(&api).to_string(), today(&api).plus_days(730).to_string());
+    let body = json!({"from": from, "to": to, "stop_sell": true});
+    let closed = api.send(&staff(hotel()), "PUT", &calendar, Some(body.to_string()), &[]).await;
+    assert!(closed.status < 300, "{}", closed.text);
+    assert_eq!(audit().await["unbookable_room_type_ids"], json!([double]));
+}
+
+#[tokio::test]
 async fn a_restriction_since_the_offer_is_a_conflict_with_alternatives() {
     let (api, partner) = (opened().await, client("partner"));
     let double = &offers(&api, 5, 2).await[0];

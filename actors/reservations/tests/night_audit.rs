@@ -40,7 +40,7 @@ fn money_that_is_owed_to_a_guest_is_listed_until_it_is_refunded() {
     bench.set_now(at("2026-12-25T09:00:00Z"));
     assert_eq!(tasks(&bench, &booked), []);
     assert_eq!(check_out(&bench, &booked, false).unwrap().totals().balance, -4_200);
-    assert_eq!(tasks(&bench, &booked), [AuditTask::OwedToGuest]);
+    assert_eq!(tasks(&bench, &booked), [], "a refund that is scheduled is no task");
     // The refund is ordered when the day ends, and fails.
     bench.advance_secs(100 * 86_400);
     report_refunds(&bench, &booked, booked.id.0, RefundSums { failed: 4_200, ..RefundSums::default() });

@@ -1,6 +1,6 @@
 //! A guest's page, confirmation and mails describe the same money, and a change sells what it shows.
 
-use contracts::payments::{BankReport, BankReported, ListReservationPayments, RefundStatus};
+use contracts::payments::{BankReport, BankReported, ListReservationPayments, RefundStatus, RequestRefund};
 use contracts::reservations::{Cancel, NoShow, RecordPayment, Status};
 use domain::{Currency, ExtraId, Money, ReservationId};
 use test_support::Mail;
@@ -145,6 +145,7 @@ async fn a_guest_who_has_paid_in_cash_is_promised_no_refund_to_a_card() {
 
 mod with_tools {
     use super::*;
+    use crate::front_desk::part;
 
     #[tokio::test]
     async fn a_failed_refund_of_a_free_cancellation_is_still_owed() {
@@ -198,6 +199,21 @@ mod with_tools {
         for shown in [with_link(&site, booking.id).await.1.body, pdf(&site, booking.id).await] {
             assert!(shown.contains(&text), "{text} is not in {shown}");
         }
+    }
+
+    #[tokio::test]
+    async fn the_page_and_the_confirmation_have_one_payment_plan() {
+        let site = Site::start().await;
+        let booking = site.mailing_hotel().await.two_rooms("en").await;
+        // This part of the deposit is due again, and only staff collects it.
+        let (payment, reason) = (booking.billing.payments[0].id, "A wrong card".to_owned());
+        let refund = RequestRefund { payment, amount: Some(2_000), reason, method: None, expect: None };
+        site.as_administrator(refund).await;
+
+        let (page, pdf) = (with_link(&site, booking.id).await.1, pdf(&site, booking.id).await);
+        assert!(!page.has("To pay now") && !pdf.contains("Due now"), "{pdf} {}", page.body);
+        let at_hotel = part(&page, "To pay at the hotel", "</dd>").rsplit('>').next().unwrap();
+        assert!(at_hotel.starts_with('€') && pdf.contains(at_hotel), "{at_hotel} is not in {pdf}");
     }
 
     #[tokio::test]

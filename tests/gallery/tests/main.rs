@@ -20,6 +20,7 @@ mod company_guests;
 mod country;
 mod desk_bill;
 mod desk_booking;
+mod desk_money;
 mod desk_slips;
 mod differences;
 mod disputes;

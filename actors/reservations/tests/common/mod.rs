@@ -156,6 +156,17 @@ pub fn open() -> ReservationBench {
     open_with(hotel())
 }
 
+/// The ordering key of each mail about a booking that waits in the outbox for this recipient.
+pub fn mail_keys(bench: &ReservationBench, recipient: reservations::Recipient) -> Vec<u128> {
+    let engine = group::engine::Engine::open(Reservations::new(links()), bench.memory(), Box::new(|_| {}));
+    let key = |(_, outgoing)| {
+        let group::Outgoing::Effect { key, effect } = outgoing else { return None };
+        let effect = protocol::codec::decode(&effect).unwrap();
+        matches!(effect, reservations::Effect::Mail { to, .. } if to == recipient).then_some(key)
+    };
+    engine.unwrap().outbox(0, usize::MAX).unwrap().into_iter().filter_map(key).collect()
+}
+
 pub fn open_with(hotel: Hotel) -> ReservationBench {
     let bench = ReservationBench::new(Reservations::new(links()));
     bench.call(&administrator(), ImportHotels { hotels: vec![hotel] }).unwrap();
