@@ -175,6 +175,8 @@ class Desk:
         if booking.is_listed:
             # The rooming list has booked it.
             return site.ids[booking.reference]
+        if booking.has_own_bill and booking.company:
+            return self._book_by_form(site, account, site.company_id(booking.company))
         request = models.DeskReservationCreate(
             offer=site.offer(site.desk, booking, account.stay).offer,
             guest=models.DeskGuest(name=booking.name, email=booking.email),
@@ -206,6 +208,23 @@ class Desk:
 
     def cancel(self, site: Installation, account: Account, id_: str) -> None:
         site.desk.reservations.cancel(id_, models.ReservationCancel())
+
+    def _book_by_form(self, site: Installation, account: Account, company_id: str) -> str:
+        booking, stay, path = account.booking, account.stay, f"/desk/{site.id}/new"
+        search = {"check_in": stay.check_in, "check_out": stay.check_out, "guests": stay.guests, "rooms": 1}
+        query = {name: str(value) for name, value in search.items()} | {"company": company_id}
+        query["children"] = ",".join(map(str, stay.children))
+        form, names = (
+            site.manager.open(path, query).form(path),
+            (hotel.room_type_name(stay.room_type), booking.terms.name),
+        )
+        choice = next(one for one in form.having("label", "class", "choice") if all(name in one.text for name in names))
+        guest = {"name": booking.name, "guest_names": booking.name, "email": booking.email, "language": "en"}
+        offer = next(choice.find("input")).attributes["value"]
+        page = site.manager.submit(form, offer=offer, payment="later", **query, **guest)
+        if "/bookings/" not in page.path:
+            raise Failure(f"the desk's form ends at {page}")
+        return page.path.split("/")[-1]
 
 
 CHANNELS: dict[str, Channel] = {

@@ -219,6 +219,8 @@ class Folios(Comparison):
                 charges.update({aspect: line.gross, f"VAT at {line.percent} % in {aspect}": line.vat})
             sums = dict(charges) | {
                 "of the company": one.company_charges,
+                "charges of the room's guest": (one.charges - one.company_charges) * one.booking.has_own_bill,
+                "payments of the room's guest": -one.paid * one.booking.has_own_bill,
                 "payment": -one.paid_by_card - one.paid_at_desk,
                 "write_off": -one.written_off,
                 "chargeback": one.charged_back,
@@ -238,6 +240,10 @@ class Folios(Comparison):
                 aspect = {"room_night": f"room_night {line.date}", "refund": "payment"}.get(line.kind, line.kind)
                 sums[reference, aspect] += line.amount
                 sums[reference, "of the company"] += line.amount * (line.payer.kind == "company")
+                if line.payer.kind == "guest":
+                    sums[reference, f"{'payments' if aspect == 'payment' else 'charges'} of the room's guest"] += (
+                        line.amount
+                    )
                 for tax in (tax for tax in line.taxes if tax.percent):
                     sums[reference, f"VAT at {tax.percent:g} % in {aspect}"] += tax.amount
             sums[reference, "balance"] = folio.balance.amount

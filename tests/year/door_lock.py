@@ -11,6 +11,7 @@ from comparisons import Comparison, Facts
 from installation import Installation
 from ledger import Account, Ledger
 from rows import DAY
+from waiting import Failure
 
 GUIDE = Path(__file__).parents[2] / "openapi/guides/door-locks.md"
 PLANNED_MOVE = "planned room move"
@@ -71,6 +72,15 @@ def plan_move(site: Installation, today: date) -> bool:
             site.clerk.insist("PUT", path, {"room_id": room_id, "from": str(tomorrow)})
             return True
     return False
+
+
+def check_room_kept(site: Installation, id_: str) -> None:
+    """The night that was added to a stay is in the guest's room, unless somebody else has that."""
+    *_, last, added = site.desk.reservations.get(id_).stays[0].nights
+    if added.room_id != last.room_id and all(
+        bar.get("room_id") != last.room_id for bar in _chart(site, added.date)["bars"]
+    ):
+        raise Failure(f"the guest has lost room {site.doors.get(last.room_id or '')}, which is free on {added.date}")
 
 
 def _chart(site: Installation, first: date, last: date | None = None) -> Any:

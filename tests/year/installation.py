@@ -73,6 +73,7 @@ class Installation:
         self.desk = self._of_hotel("Desk", "desk:write billing:write refunds:write payments:write")
         self.till = self._of_hotel("Till", "folio:write")
         self.revenue_manager = self._of_hotel("Revenue manager", "rates:read")
+        self.rate_editor = self._plain("Rate editor", "rates:write")
         self.accountant = self._of_hotel("Accountant", "books:read")
         self.books = self._plain("Auditor", "books:read")
         self.cashier = self._plain("Cashier", "billing:write refunds:write")

@@ -8,6 +8,7 @@ from auberge import ProblemCode, ProblemError, models
 import steps
 from channels import CHANNELS, Desk, send_message
 from comparisons import written
+from door_lock import check_room_kept
 from hotel import euros
 from installation import Installation
 from ledger import Account, Entry
@@ -78,6 +79,7 @@ def send(site: Installation, entry: Entry) -> None:
                 desk.front_desk.check_out(id_, models.ReservationCheckOut())
         case steps.Extend():
             Desk().change(site, after, id_)
+            check_room_kept(site, id_)
         case steps.CheckOut(waives_fee):
             request = models.ReservationCheckOut()
             if waives_fee and after.departure < before.departure:
@@ -112,7 +114,10 @@ def send(site: Installation, entry: Entry) -> None:
         case steps.Pay("saved_card") if payment:
             wait_for("the end of the reconciliation", lambda: _charge(site, id_, payment))
         case steps.Pay(method) if payment:
-            site.desk.payments.create(models.PaymentCreate(reservation_id=id_, payment_method=method, amount=payment))
+            paid = models.PaymentCreate(reservation_id=id_, payment_method=method, amount=payment)
+            if booking.has_own_bill:
+                paid.payer = models.Payer(kind="guest", stay_id=desk.reservations.get(id_).stays[0].id)
+            site.desk.payments.create(paid)
         case steps.RedeemVoucher() if payment:
             site.desk.payments.create(
                 models.PaymentCreate(reservation_id=id_, payment_method="voucher", amount=payment)

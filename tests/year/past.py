@@ -3,6 +3,7 @@
 import argparse
 import sys
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
 from datetime import date, datetime
 from pathlib import Path
 
@@ -34,7 +35,7 @@ class Running(Cluster):
         self._bank: dict[str, str] = {"base_url": options.bank, "secret_key": options.bank_key}
 
     def start(self, days_ahead: int = 0) -> str:
-        """Without a banner, no manager is set up. Only the comparisons need one."""
+        """Without a banner, no manager is set up. Only the pages need one."""
         return ""
 
     def setting(self, name: str) -> str:
@@ -56,7 +57,9 @@ def parse() -> argparse.Namespace:
 
 def main(options: argparse.Namespace) -> None:
     selection = select(STRETCH)
-    script = Script(stories.write(selection.rows, STRETCH.seed, selection.days[0]), selection)
+    written = stories.write(selection.rows, STRETCH.seed, selection.days[0])
+    # The desk's form would need a manager.
+    script = Script([replace(one, booking=replace(one.booking, has_own_bill=False)) for one in written], selection)
     account = Beds24(options.beds24, script.rooms, script.through_beds24)
     with ThreadPoolExecutor(REQUESTS) as pool:
         site = Installation(Running(options), account, pool, script.rooms)

@@ -9,6 +9,7 @@ from random import Random
 
 from auberge import AubergeError
 
+import availability
 import channels
 import faults
 import office
@@ -17,6 +18,7 @@ import recovery
 import steps
 import worst_day
 from auditor import Auditor
+from availability import NO_OFFER
 from bank import Charge
 from beds24 import OLD_STAY
 from documents import Documents
@@ -35,6 +37,7 @@ from stories import Story
 from waiting import Failure, wait_for
 
 OLD_STAY_EDITED = "edit of a stay from before the connection"
+OWN_INCIDENTAL = "incidental of a company's guest"
 
 
 @dataclass(frozen=True)
@@ -137,7 +140,8 @@ class Play:
         self.documents = Documents()
         self.counts: Counter[str] = Counter()
         """The steps and faults so far, by kind."""
-        self.cases: Counter[str] = Counter(dict.fromkeys([*DECISIVE_STEPS, OLD_STAY_EDITED, PLANNED_MOVE], 0))
+        cases = [*DECISIVE_STEPS, OLD_STAY_EDITED, PLANNED_MOVE, NO_OFFER, OWN_INCIDENTAL]
+        self.cases: Counter[str] = Counter(dict.fromkeys(cases, 0))
         """The rare cases that were played so far."""
         self._random, self._patience = Random(seed), patience
         list(site.pool.map(lambda company: office.add_company(site, company), script.companies))
@@ -174,6 +178,9 @@ class Play:
         differences += office.issue_withheld_invoices(self.site, self.ledger)
         if day.weekday() == 0 or not self.cases[PLANNED_MOVE]:
             self.cases[PLANNED_MOVE] += plan_move(self.site, day)
+        if is_quiet_closing:
+            differences += availability.differences(self.site, self.ledger)
+            self.cases[NO_OFFER] += 1
         if nights_to_comparison == 0:
             differences += self.auditor.compare(self.ledger)
         else:
@@ -188,6 +195,8 @@ class Play:
         for entry in morning.steps + evening.steps:
             if (case := entry.after.booking.case) and isinstance(entry.step, DECISIVE_STEPS[case]):
                 self.cases[case] += 1
+            if entry.after.booking.has_own_bill and isinstance(entry.step, steps.Pay):
+                self.cases[OWN_INCIDENTAL] += sum(line.kind == "incidental" for line in entry.after.guest_lines)
         return differences
 
     def _edit_old_stay(self, day: date) -> None:

@@ -47,6 +47,8 @@ class Booking:
     portal: Company | None = None
     case: PortalCase | None = None
     """Of a booking at Beds24."""
+    has_own_bill: bool = False
+    """The desk's form books it for a named guest, who pays all that the company does not."""
 
     @property
     def stated_commission(self) -> int:

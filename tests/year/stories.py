@@ -126,7 +126,16 @@ def _story(row: Row, group: Group | None, seed: int, opening: date) -> Story:
         story += [(story[-1][0] + 2 * DAY, steps.Invoice(payment_days=None))] * (not cancelled_on)
     elif booking.channel == "portal" and _left_on(story) < stay.check_out:
         story.append((story[-1][0] + random.choice([1, 2]) * DAY, steps.AnswerPortal(random.choice([0, 50, 100]))))
-    return Story(booking, story)
+    return Story(replace(booking, has_own_bill=_has_own_bill(booking, story)), story)
+
+
+def _has_own_bill(booking: Booking, story: list[Timed]) -> bool:
+    """Only in a plain stay, because the other steps are sent for the booker."""
+    is_single = booking.channel == "desk" and not booking.group and booking.name not in steps.REGULARS
+    is_as_offered = booking.agreed_price is None and not booking.has_parking
+    plain = (steps.Book, steps.Change, steps.CheckIn, steps.Post, steps.MoveToCompany, steps.CheckOut, steps.Pay)
+    is_plain = all(isinstance(step, plain) for _, step in story)
+    return booking.company_pays == "room" and is_single and is_as_offered and is_plain
 
 
 def _at(day: date, hour: time) -> datetime:
