@@ -65,7 +65,7 @@ LISTS_OF_BOOKINGS: dict[str, Callable[[Account, date], bool]] = {
     "overdue deposit": lambda one, today: one.unpaid_deposit > 0 and (one.booking.deposit_due_on or today) < today,
     "payment requested": lambda one, _: one.is_payment_requested,
     "open balance": lambda one, _: one.status not in ("held", "confirmed", "checked_in") and one.balance > 0,
-    "owed to guest": lambda one, _: one.balance < 0,
+    "owed to guest": lambda one, _: -one.balance > (one.paid_by_card if one.has_ended and one.timer else 0),
     "dispute": lambda one, _: one.disputed > 0,
     "portal amount": lambda one, _: one.has_portal_question,
     "virtual card": lambda one, today: one.due_from_virtual_card > 0 and one.virtual_card_from <= today,

@@ -309,7 +309,7 @@ let credit = found.totals().credit.min(found.folio.paid_elsewhere() - found.foli
             let kind = ExternalAmount::PaidBackByTransfer;
             found = set(&bench, &found, kind, found.external_amount(kind).unwrap() + credit).unwrap();
         }
-        prop_assert_eq!(found.totals().credit, found.payouts().map(|(_, amount)| amount).sum::<i64>());
+        prop_assert_eq!(found.totals().credit, found.credit_returns().by_staff);
         if let Some(company) = found.portal() {
             if !unsettled(&bench, company).is_empty() {
                 settle(&bench, company, &[found.id], 0).unwrap();

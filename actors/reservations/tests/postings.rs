@@ -101,8 +101,8 @@ fn with_cash_to_pay_out() -> (ReservationBench, Reservation) {
     assert_eq!((shorter.change.refund, refunds_ordered(&bench)), (10_700, vec![]));
     let found = shorter.reservation;
     assert_eq!(
-        (found.balance(), found.payouts().collect::<Vec<_>>()),
-        (-10_700, vec![(Payer::Booker, 10_700)])
+        (found.balance(), found.credit_return(Payer::Booker, &found.booker_totals()).by_staff),
+        (-10_700, 10_700)
     );
     assert_eq!(tasks(&bench, &found), [AuditTask::OwedToGuest]);
     (bench, found)

@@ -319,8 +319,9 @@ fn credit_can_be_paid_out_after_an_import() {
     assert_eq!(money(&new), (0, 0, Some(RefundStatus::Succeeded)));
     // The other server's bank has the card payment, so staff pays this one out too.
     cancel(&new, &clerk(), by_card.id).unwrap();
-    let payouts: Vec<_> = read(&new, &clerk(), by_card.id).unwrap().payouts().collect();
-    assert_eq!((refunds_ordered(&new), payouts), (Vec::new(), vec![(Payer::Booker, by_card.total().amount)]));
+    let found = read(&new, &clerk(), by_card.id).unwrap();
+    let payout = found.credit_return(Payer::Booker, &found.booker_totals()).by_staff;
+    assert_eq!((refunds_ordered(&new), payout), (Vec::new(), by_card.total().amount));
     check(&new);
 
     let edits: [fn(&mut Reservation); 7] = [
@@ -379,8 +380,8 @@ fn a_void_and_a_failed_refund_move_with_the_hotel() {
     };
     let sent: Vec<_> = new.sent::<Payments>().into_iter().filter_map(imported).collect();
     assert_eq!(sent, [(value_date, Some("Wrong booking".to_owned()), 0), (None, None, 0)]);
-    let payouts: Vec<_> = read(&new, &clerk(), by_card.id).unwrap().payouts().collect();
-    assert_eq!(payouts, [(Payer::Booker, total)]);
+    let found = read(&new, &clerk(), by_card.id).unwrap();
+    assert_eq!(found.credit_return(Payer::Booker, &found.booker_totals()).by_staff, total);
 }
 
 #[test]

@@ -23,11 +23,9 @@ group::trees!(
     pub(crate) const OWED_TO_GUESTS: Index<(HotelId, ReservationId)> = Index::new(
         75,
         "reservations with an amount owed to the guest",
-        &RESERVATIONS.keys(|_, reservation| {
-            let scheduled = reservation.billing.refund_due_at.map_or(0, |_| reservation.deferred_refund());
-            task_if(reservation, reservation.owed_to_guest() > scheduled)
-        }),
-    );
+        &RESERVATIONS.keys(|_, reservation| task_if(reservation, reservation.owed_by_staff() > 0)),
+    )
+    .version(2);
 
     /// A hotel's reservations with a refund from the bank's dashboard that staff has to explain.
     pub(crate) const UNEXPLAINED_REFUNDS: Index<(HotelId, ReservationId)> = Index::new(

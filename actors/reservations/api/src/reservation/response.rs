@@ -339,8 +339,7 @@ impl ReservationResponse {
         let refund_total = reservation.refunds().map(|refund| refund.amount).sum();
         let nightly = nightly(&quote, |date| Some(reservation.nights_on(date).next()?.room_type));
         let company_total = reservation.company_total();
-        let payout_due: i64 =
-            if is_staff { reservation.payouts().map(|(_, amount)| amount).sum() } else { 0 };
+        let payout_due = if is_staff { reservation.credit_returns().by_staff } else { 0 };
         let unexplained = |payment: &reservations::ReceivedPayment| UnexplainedRefund {
             payment_id: Id(payment.id),
             amount: payment.unexplained,

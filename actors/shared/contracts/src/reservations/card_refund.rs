@@ -1,6 +1,6 @@
 //! How an overpayment is divided among the payments that it came from.
 
-use super::{FolioItem, Payer, Reservation};
+use super::{FolioItem, Payer, ReceivedPayment, Reservation, Totals};
 
 /// The part of a refund that goes back to one payment at the bank. Amounts are in minor units.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -12,7 +12,38 @@ pub struct CardRefund {
     pub for_due_at_hotel: i64,
 }
 
+/// How a payer's credit goes back. Amounts are in minor units. Any rest waits for staff to refund a card, or to settle a failed refund.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct CreditReturn {
+    /// The bank is told to send it at [`Reservation::refund_due_at`].
+    pub to_cards: i64,
+    /// It came from payments that are not at the bank, and is no line until staff has paid it out.
+    pub by_staff: i64,
+}
+
 impl Reservation {
+    /// Divides the credit in a payer's `totals`. For example, a guest has paid 100 in cash and then 500 by card, and leaves early with
+    /// a credit of 400. The card gets all of it. Had the cash come last, the card would get 300, and staff would pay out 100.
+    pub fn credit_return(&self, payer: Payer, totals: &Totals) -> CreditReturn {
+        let deferred = self.refund_due_at().map_or(0, |_| totals.refundable);
+        let to_cards: i64 = self.card_refunds(payer, deferred).iter().map(|part| part.amount).sum();
+        let payments = || self.accepted_payments().filter(move |one| one.payer == payer);
+        // An order to the bank replaces the refunds that have failed.
+        let failed: i64 = payments().map(|one| one.refunds.failed).sum();
+        let by_hand: i64 = payments().filter(|one| !one.is_at_bank()).map(ReceivedPayment::left).sum();
+        CreditReturn { to_cards, by_staff: (totals.credit - to_cards.max(failed)).clamp(0, by_hand) }
+    }
+
+    /// The sums of [`Self::credit_return`] for all payers.
+    pub fn credit_returns(&self) -> CreditReturn {
+        let each =
+            self.totals_by_payer().into_iter().map(|(payer, totals)| self.credit_return(payer, &totals));
+        each.fold(CreditReturn::default(), |sum, one| CreditReturn {
+            to_cards: sum.to_cards + one.to_cards,
+            by_staff: sum.by_staff + one.by_staff,
+        })
+    }
+
     /// Divides a refund of `amount` among a payer's payments, the latest first, and returns the parts that the bank sends. Staff pays out
     /// the others.
     ///

@@ -65,7 +65,7 @@ pub struct BookingSummary {
     pub balance: i64,
     /// [`Reservation::due_from_guest`] without the part of a virtual card. A task to collect that part has it.
     pub due: i64,
-    /// [`Reservation::owed_to_guest`].
+    /// [`Reservation::owed_by_staff`].
     pub owed: i64,
     /// The booker's part of `due`.
     pub due_from_booker: i64,
@@ -134,7 +134,7 @@ impl ListedStay {
                 currency: reservation.currency,
                 balance: reservation.folio.balance(),
                 due: (reservation.due_from_guest() - card).max(0),
-                owed: reservation.owed_to_guest(),
+                owed: reservation.owed_by_staff(),
                 due_from_booker: (reservation.due_from(Payer::Booker) - card).max(0),
                 deposit: reservation.deposit_due_on().map(|date| (reservation.deposit_due(), date)),
                 dispute: reservation.open_dispute(),

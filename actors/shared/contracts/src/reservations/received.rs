@@ -3,7 +3,7 @@
 use domain::{Date, FeeKind, InvoiceId, PaymentId};
 use serde::{Deserialize, Serialize};
 
-use super::{FolioItem, Payer, Reservation};
+use super::{CreditReturn, FolioItem, Payer, Reservation};
 use crate::payments::{DisputeState, HotelMethod, RefundSums};
 
 /// A payment that has succeeded, with its refunds. Amounts are in minor units.
@@ -125,6 +125,11 @@ impl Reservation {
             .sum()
     }
 
+    /// [`Self::owed_to_guest`] without the part that goes to cards when the day ends.
+    pub fn owed_by_staff(&self) -> i64 {
+        (self.owed_to_guest() - self.refund_due_at().map_or(0, |_| self.credit_returns().to_cards)).max(0)
+    }
+
     /// The sum of [`ReceivedPayment::for_due_at_hotel`].
     pub fn paid_for_due_at_hotel(&self) -> i64 {
         self.accepted_payments().map(|payment| payment.for_due_at_hotel).sum()
@@ -180,17 +185,6 @@ impl Reservation {
         self.shown_payments().map(|payment| payment.refunds.refunded).sum()
     }
 
-    /// The credit of each payer that came from payments which only staff can refund, in minor units. It is no line until it is paid out.
-    pub fn payouts(&self) -> impl Iterator<Item = (Payer, i64)> {
-        self.totals_by_payer().into_iter().filter_map(|(payer, totals)| {
-            let by_hand = self.accepted_payments().filter(|one| one.payer == payer && !one.is_at_bank());
-            let own = self.accepted_payments().filter(|one| one.payer == payer);
-            let failed: i64 = own.map(|one| one.refunds.failed).sum();
-            let amount = (totals.credit - failed).min(by_hand.map(ReceivedPayment::left).sum());
-            (amount > 0).then_some((payer, amount))
-        })
-    }
-
     /// The sum of [`ReceivedPayment::unexplained`].
     pub fn unexplained_refunds(&self) -> i64 {
         self.accepted_payments().map(|payment| payment.unexplained).sum()
@@ -199,8 +193,7 @@ impl Reservation {
     /// The refunds by status, the most urgent first. A refund that waits for the end of the hotel's day, or of a dispute, is pending.
     pub fn refunds(&self) -> impl Iterator<Item = Refund> {
         let mut failed = 0;
-        let at_hotel: i64 = self.payouts().map(|(_, amount)| amount).sum();
-        let mut pending = (self.deferred_refund() - at_hotel).max(0);
+        let CreditReturn { to_cards: mut pending, by_staff } = self.credit_returns();
         for payment in self.shown_payments() {
             let sums = payment.refunds;
             let unpaid = if sums.disputes.blocks_refunds { 0 } else { sums.failed };
@@ -209,7 +202,7 @@ impl Reservation {
         }
         let states = [
             (failed, RefundStatus::Failed),
-            (at_hotel, RefundStatus::DueAtHotel),
+            (by_staff, RefundStatus::DueAtHotel),
             (pending, RefundStatus::Pending),
             (self.refunded(), RefundStatus::Succeeded),
         ];

@@ -52,7 +52,7 @@ pub struct Automatic {
     /// The part of `collectable` that the [mandate](super::Mandate) of the saved card covers.
     pub chargeable: i64,
     /// The sum of [`Totals::refundable`]. The bank returns the part that came by card, and the rest is
-    /// [paid out](Reservation::payouts).
+    /// [paid out](Reservation::credit_return).
     pub refundable: i64,
 }
 

@@ -58,6 +58,8 @@ pub(super) struct MoneyView<'a> {
     methods: Vec<(String, String)>,
     /// The balance in cash, if it is rounded.
     in_cash: Option<i64>,
+    /// The credit that goes to cards when the day ends.
+    to_cards: i64,
     payout: Option<refunds::Task>,
     counts: Vec<void::Count>,
     payments: Vec<PaymentRow<'a>>,
@@ -106,7 +108,7 @@ pub(super) async fn view<'a>(bill: &Bill<'_>, payments: Option<&'a [Payment]>) -
     let payer = bill.tab.payer;
     let locale = bill.locale();
     let totals = reservation.totals_of(payer);
-    let due = totals.due;
+    let (due, back) = (totals.due, reservation.credit_return(payer, &totals));
     let own = reservation.due_from(payer);
     let whole = if due > own { "desk-guest-part" } else { "desk-whole-balance" };
     let mut subjects =
@@ -138,7 +140,8 @@ pub(super) async fn view<'a>(bill: &Bill<'_>, payments: Option<&'a [Payment]>) -
         form: view,
         excess,
         asked_method: asked.map(|method| method_name(locale, method)),
-        payout: refunds::payout(bill).filter(|_| bill.may_refund()),
+        to_cards: back.to_cards,
+        payout: refunds::payout(bill, back.by_staff).filter(|_| back.by_staff > 0 && bill.may_refund()),
         counts,
         methods: named.map(|method| (method.as_str().to_owned(), method.label().to_owned())).collect(),
         in_cash: methods::rounded(&bill.desk.hotel, due),

@@ -67,9 +67,9 @@ pub(super) fn form(bill: &Bill<'_>, payment: &Payment, left: i64) -> RefundView 
     RefundView { form: bill.restored(&payment.id.to_string(), &mut form) }
 }
 
-/// The payer's credit that only staff can return. It goes against the latest payment, as far as that reaches.
-pub(super) fn payout(bill: &Bill<'_>) -> Option<Task> {
-    let (payer, credit) = bill.reservation.payouts().find(|(payer, _)| *payer == bill.tab.payer)?;
+/// The form for the part of the payer's credit that staff returns. It goes against the latest payment, as far as that reaches.
+pub(super) fn payout(bill: &Bill<'_>, credit: i64) -> Option<Task> {
+    let payer = bill.tab.payer;
     let payments = bill.reservation.accepted_payments();
     let payments = payments.filter(|one| one.payer == payer && !one.is_at_bank() && one.left() > 0);
     // A refund belongs to one payment: the latest of those that cover the most.
@@ -77,8 +77,9 @@ pub(super) fn payout(bill: &Bill<'_>) -> Option<Task> {
     let amount = credit.min(payment.left());
     let method = payment.method.unwrap_or(HotelMethod::BankTransfer);
     let form = refund_of(bill, payment.id, amount, Some(method)).view_for("payout");
+    let is_whole = amount == bill.reservation.totals_of(payer).credit;
     let in_cash =
-        methods::rounded(&bill.desk.hotel, credit).filter(|cash| credit.max(*cash) <= payment.left());
+        methods::rounded(&bill.desk.hotel, amount).filter(|cash| is_whole && *cash <= payment.left());
     Some(Task { amount, in_cash, form })
 }
 

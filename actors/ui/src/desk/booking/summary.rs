@@ -40,14 +40,12 @@ impl Opened {
         let mut payers = after.totals_by_payer();
         payers.retain(|payer, _| only.is_none_or(|only| only == *payer));
         for (payer, totals) in payers {
-            let waiting = after.refund_due_at().map_or(0, |_| totals.refundable);
-            let to_cards: i64 = after.card_refunds(payer, waiting).iter().map(|part| part.amount).sum();
+            let back = after.credit_return(payer, &totals);
             // Before check-out, a refund leaves the charges that are due at the hotel unpaid.
-            let credit = totals.credit - to_cards;
-            let payout = after.payouts().find(|(own, _)| *own == payer).map_or(0, |(_, amount)| amount);
-            at_day_end += to_cards;
-            by_hand += credit.clamp(0, payout);
-            owed += (credit - payout).max(0);
+            let credit = totals.credit - back.to_cards;
+            at_day_end += back.to_cards;
+            by_hand += back.by_staff;
+            owed += (credit - back.by_staff).max(0);
             due += after.due_from(payer) - credit.min(0);
         }
         let amounts = [
