@@ -3,11 +3,8 @@
 //! undone. After an overstay, staff must first extend the stay or waive the extra nights.
 
 use contracts::reservations::{
-    BookedPart, CheckOut, FeeKind, FolioItem, InvalidField, Refusal, Reservation, Settlement, Status,
-    StayState, TimelineEvent, tourist_taxes_with_vat,
+    CheckOut, FeeKind, InvalidField, Refusal, Reservation, Settlement, Status, StayState, TimelineEvent,
 };
-use domain::Date;
-use protocol::Timestamp;
 
 use super::arrival::{schedule_refund_and_review, settle};
 use super::choice::{Hours, choose, each, open_with_hours, record_each};
@@ -53,7 +50,7 @@ fn checked_out(
     split::before_ending(&mut reservation, &stays);
     let difference = reservation.folio.discounted_nights_of(&stays).nights_from(date);
     let fee = match (request.penalty, request.keep_price) {
-        (None, false) => fee_of_policy(&reservation, &stays, date, now),
+        (None, false) => reservation.early_departure_fees(&stays, date, now).1,
         (None, true) => difference,
         (Some(_), false) => fee_within(&reservation, request.penalty, difference)?,
         (Some(_), true) => return Err(Refusal::Invalid(InvalidField::KeepPrice)),
@@ -77,32 +74,6 @@ fn checked_out(
         }
     }
     Ok(reservation)
-}
-
-/// The early departure fee, in minor units: the cancellation fee at `now` on these stays' discounted nights from
-/// `departure` onwards. As in a cancellation, included tourist taxes do not count.
-///
-/// Unless the reservation owes fees in full, the fee is capped at the amount paid beyond the nights stayed.
-/// For example, a guest has paid 250 towards four non-refundable nights at 100, and leaves after two. The
-/// policy's fee is 200, but only 50 is charged.
-fn fee_of_policy(reservation: &Reservation, stays: &[u16], departure: Date, now: Timestamp) -> i64 {
-    let fee_of = |part: &BookedPart| {
-        let own: Vec<_> =
-            reservation.stays_of(part).map(|stay| stay.number).filter(|stay| stays.contains(stay)).collect();
-        let nights = reservation.folio.discounted_nights_of(&own);
-        let taxes =
-            nights.taxes_on(|date| date >= departure, |item| matches!(item, FolioItem::RoomNight { .. }));
-        let lapsing: i64 =
-            tourist_taxes_with_vat(&taxes, reservation.currency).iter().map(|tax| tax.amount).sum();
-        reservation.fee_quote_of(part).fee_for(nights.nights_from(departure) - lapsing, now)
-    };
-    let fee: i64 = reservation.parts.iter().map(fee_of).sum();
-    if reservation.owes_fees_in_full() {
-        return fee;
-    }
-    let given_up = reservation.folio.discounted_nights_of(stays).nights_from(departure);
-    let totals = reservation.totals();
-    fee.min(reservation.policy_fee_max()).min((given_up - totals.due_for_stay).max(0))
 }
 
 #[group::handler]

@@ -44,7 +44,7 @@ pub enum InvalidField {
     FeeIncrement { currency: Currency, increment: i64 },
     #[refusal("invalid-fee-range", max = paid, field = "fee")]
     FeeRange {
-        /// Minor units.
+        /// [`Reservation::fee_max`](super::Reservation::fee_max).
         paid: i64,
     },
     #[refusal("invalid-negative-price", field = "prices")]

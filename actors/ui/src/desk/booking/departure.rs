@@ -19,6 +19,8 @@ struct DeparturePage {
     whole: Money,
     /// Each fee in minor units, with its words. That of the policy is the first.
     choices: Vec<(i64, String)>,
+    /// The rate's fee, if the policy charges less because it is not paid.
+    unpaid_fee: Option<Money>,
 }
 
 template!(DeparturePage, "desk/booking/departure.html");
@@ -55,8 +57,10 @@ pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
     // A guest with a bill of her own is told nothing about the other rooms, unless the booker pays for hers.
     let has_bill = |own: &Payer| reservation.totals_by_payer().contains_key(own);
     let own = link.stay.map(Payer::Guest).filter(|own| has_bill(own) && !guests.contains(&Payer::Booker));
+    let (of_rate, by_default) = reservation.early_departure_fees(&numbers, date, context.hotel_now);
+    let unpaid_fee = (of_rate > by_default).then_some(of_rate);
     let mut choices: Vec<(i64, String)> = Vec::new();
-    for fee in [None, Some(0), Some(whole)] {
+    for fee in [None].into_iter().chain(unpaid_fee.into_iter().chain([0, whole]).map(Some)) {
         if choices.iter().any(|(known, _)| Some(*known) == fee) {
             continue;
         }
@@ -73,6 +77,7 @@ pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
         let terms = match fee {
             0 => text!(locale, "desk-no-fee"),
             _ if fee == whole => text!(locale, "desk-charge-remaining-nights"),
+            _ if Some(fee) < unpaid_fee => text!(locale, "desk-fee-as-paid", amount = opened.price(fee)),
             _ => text!(locale, "desk-rate-fee", amount = opened.price(fee)),
         };
         let mut result = opened.balance(&after, own, 0);
@@ -94,6 +99,7 @@ pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
         date,
         whole: Money::new(whole, reservation.currency),
         choices,
+        unpaid_fee: unpaid_fee.map(|fee| Money::new(fee, reservation.currency)),
     };
     opened.show(&title, &page)
 }
