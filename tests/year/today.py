@@ -45,6 +45,8 @@ class TodayPage(Comparison):
             lists[section] = [
                 one for one in lists[section] if (one.booking.reference, one.booking.name) not in arriving
             ]
+        # The debt of a booking that has ended is among the open balances.
+        lists["requested"] = [one for one in lists["requested"] if not one.has_ended]
         accounts = ledger.accounts.values()
         lists["no-shows"] = [one for one in accounts if (one.status, one.status_date) == ("no_show", ledger.today)]
         for section, rows in lists.items():

@@ -1,9 +1,10 @@
 //! The lists of Today: a row for each room, below one for its booking if that has several in the list.
 
 use contracts::reservations::{
-    AuditTask, Day, DeskAction, KeysObstacle, ListedStay, RoomSelection, RoomWarning, StayStatus,
+    AuditTask, Day, DeskAction, KeysObstacle, ListedStay, NightAudit, RoomSelection, RoomWarning, StayStatus,
     TASKS_LISTED_MAX,
 };
+use domain::ReservationId;
 use serde::Serialize;
 
 use super::actions::{self, Button};
@@ -66,6 +67,11 @@ struct RowLink {
     opens_panel: bool,
 }
 
+/// The payment request of a booking that has ended is for its open balance, so Today lists only that.
+pub(super) fn is_repeated(audit: &NightAudit, task: AuditTask, booking: ReservationId) -> bool {
+    task == AuditTask::PaymentRequested && audit.tasks.contains(&(AuditTask::OpenBalance, booking, None))
+}
+
 pub(super) struct Lists<'a> {
     pub context: &'a PageContext,
     pub desk: &'a Desk,
@@ -92,8 +98,9 @@ impl Lists<'_> {
 
     /// The tasks of one kind.
     pub fn of_tasks(&self, day: &Day, (kind, id, title, hint): TaskKind) -> StayList {
-        let tasks = || day.audit.tasks.iter().filter(|(task, ..)| *task == kind);
-        let stays = day.task_stays.iter().filter(|(task, _)| *task == kind).map(|(_, stay)| stay);
+        let is_listed = |task, booking| task == kind && !is_repeated(&day.audit, task, booking);
+        let tasks = || day.audit.tasks.iter().filter(|(task, booking, _)| is_listed(*task, *booking));
+        let stays = day.task_stays.iter().filter(|(task, stay)| is_listed(*task, stay.occupant.reservation));
         let count = tasks().count();
         StayList {
             id,
@@ -102,7 +109,11 @@ impl Lists<'_> {
             empty: None,
             count,
             cut_to: (count > TASKS_LISTED_MAX).then_some(TASKS_LISTED_MAX),
-            rows: self.rows(stays.collect(), tasks().any(|(.., stay)| stay.is_some()), Some(kind)),
+            rows: self.rows(
+                stays.map(|(_, stay)| stay).collect(),
+                tasks().any(|(.., stay)| stay.is_some()),
+                Some(kind),
+            ),
         }
     }
 
@@ -220,7 +231,12 @@ impl Lists<'_> {
                 in_panel("", "desk-task-review")
             }
         };
-        StayRow { link: Some(link), buttons: Vec::new(), word: String::new(), ..row }
+        let status = stay.occupant.status;
+        let is_called_off =
+            matches!(status, StayStatus::Cancelled | StayStatus::NoShow) && stay.same_status >= booking.stays;
+        let (word, pill) =
+            if is_called_off { words::stay_status(locale, status) } else { (String::new(), "") };
+        StayRow { link: Some(link), buttons: Vec::new(), word, pill, ..row }
     }
 
     fn money(&self, stay: &ListedStay, sum: i64) -> Option<String> {

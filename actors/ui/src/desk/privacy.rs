@@ -7,7 +7,7 @@ use contracts::reservations::{
 };
 use contracts::scope;
 use contracts::users::PrivacyRequest;
-use domain::{Date, ReservationId};
+use domain::{Date, Money, ReservationId};
 use group::{Call, Replayed};
 use input::Input;
 use personal_data::{Kept, KeptKind, Obstacle, Records};
@@ -73,6 +73,8 @@ struct FoundBooking {
     arrival: Date,
     departure: Date,
     has_invoice: bool,
+    /// The amount that this person still has to pay.
+    due: Money,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -174,6 +176,7 @@ fn booking(GuestReservation { reservation, hotel_name, rooms, .. }: &GuestReserv
         arrival: reservation.dates().check_in(),
         departure: reservation.departure(),
         has_invoice: reservation.has_invoice(),
+        due: Money::new(reservation.totals_of(payer).due, reservation.currency),
     }
 }
 

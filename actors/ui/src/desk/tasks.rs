@@ -12,7 +12,7 @@ use serde::Serialize;
 use tokio::time::Instant;
 
 use super::closures::{self, FeedTasks};
-use super::day_rows::{Lists, StayList, TaskKind};
+use super::day_rows::{self, Lists, StayList, TaskKind};
 use super::findings::{self, ShownFinding};
 use super::lost_period::{self, Checklist};
 use super::words;
@@ -84,7 +84,7 @@ impl OtherTasks {
 
     /// The number of all tasks of the hotel.
     pub fn count_with(&self, audit: &NightAudit) -> usize {
-        audit.tasks.len()
+        audit.tasks.iter().filter(|(task, id, _)| !day_rows::is_repeated(audit, *task, *id)).count()
             + audit.faults as usize
             + audit.waiting_messages as usize
             + usize::from(audit.enquiries > 0)

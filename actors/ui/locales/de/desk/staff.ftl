@@ -21,6 +21,7 @@ desk-several-people = Mehrere Personen nutzen diese Adresse
 desk-several-people-hint = Wählen Sie die Person, von der die Anfrage stammt. Gehören zwei Namen zu einer Person, führen Sie sie zuerst auf der Seite des Gastes zusammen.
 desk-all-people = Alle Personen
 desk-erasure-consent = Mir ist bewusst, dass sich eine Löschung nicht rückgängig machen lässt.
+desk-erasure-debt = Für die Buchung { $number } sind noch { $amount } offen. Nach der Löschung hat die Buchung weder Namen noch Adresse, um den Betrag einzufordern.
 desk-invitation-revoked = Die Einladung gilt nicht mehr.
 desk-invitation-of-email = die Einladung an { $email }
 desk-invite-colleague = Ins Team einladen

@@ -21,6 +21,7 @@ desk-several-people = Several people use this address
 desk-several-people-hint = Choose the person who has asked. If two names are one person, merge their records on the guest’s page first.
 desk-all-people = All of them
 desk-erasure-consent = I understand that an erasure cannot be undone.
+desk-erasure-debt = { $amount } is still to pay for booking { $number }. After the erasure, the booking has no name or address to collect it with.
 desk-invitation-revoked = The invitation is no longer valid.
 desk-invitation-of-email = the invitation of { $email }
 desk-invite-colleague = Invite a colleague

@@ -19,6 +19,7 @@ desk-several-people = Varias personas usan esta dirección
 desk-several-people-hint = Elija a quien lo ha solicitado. Si dos nombres son la misma persona, fusione antes sus fichas en la página del huésped.
 desk-all-people = Todas
 desk-erasure-consent = Entiendo que el borrado no se puede deshacer.
+desk-erasure-debt = Quedan { $amount } por pagar de la reserva { $number }. Tras el borrado, la reserva no tendrá nombre ni dirección para reclamar ese importe.
 desk-invitation-revoked = La invitación ya no es válida.
 desk-invitation-of-email = la invitación de { $email }
 desk-invite-colleague = Invitar a un compañero

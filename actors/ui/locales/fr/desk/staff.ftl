@@ -19,6 +19,7 @@ desk-several-people = Plusieurs personnes utilisent cette adresse
 desk-several-people-hint = Choisissez l’auteur de la demande. Si deux noms désignent la même personne, fusionnez d’abord leurs fiches depuis la page du client.
 desk-all-people = Toutes
 desk-erasure-consent = Je comprends qu’un effacement est irréversible.
+desk-erasure-debt = Il reste { $amount } à payer pour la réservation { $number }. Après l’effacement, elle n’a plus ni nom ni adresse pour réclamer ce montant.
 desk-invitation-revoked = L’invitation n’est plus valable.
 desk-invitation-of-email = l’invitation de { $email }
 desk-invite-colleague = Inviter un collègue

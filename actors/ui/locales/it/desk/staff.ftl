@@ -19,6 +19,7 @@ desk-several-people = Più persone usano questo indirizzo
 desk-several-people-hint = Scelga chi ha fatto la richiesta. Se due nomi sono la stessa persona, unisca prima le schede nella pagina dell’ospite.
 desk-all-people = Tutte
 desk-erasure-consent = Ho capito che la cancellazione è irreversibile.
+desk-erasure-debt = Restano { $amount } da pagare per la prenotazione { $number }. Una volta cancellati i dati, non ci saranno più né nome né indirizzo per richiedere l’importo.
 desk-invitation-revoked = L’invito non è più valido.
 desk-invitation-of-email = l’invito a { $email }
 desk-invite-colleague = Invita un collega

@@ -19,6 +19,7 @@ desk-several-people = Várias pessoas usam este endereço
 desk-several-people-hint = Escolha a pessoa que fez o pedido. Se dois nomes forem a mesma pessoa, una primeiro as fichas na página do hóspede.
 desk-all-people = Todas
 desk-erasure-consent = Compreendo que o apagamento é irreversível.
+desk-erasure-debt = Falta pagar { $amount } da reserva { $number }. Após o apagamento, a reserva fica sem nome nem endereço para cobrar esse valor.
 desk-invitation-revoked = O convite já não é válido.
 desk-invitation-of-email = o convite de { $email }
 desk-invite-colleague = Convidar um colega
