@@ -197,7 +197,7 @@ fn kept_data(locale: Locale, records: &Records, kept: Kept) -> KeptData {
     KeptData {
         text,
         href: guest.map(|one| guest_href(&one.record)),
-        until: kept.until.map(|date| date.to_string()),
+        until: kept.until.map(|date| format::day(locale, date.0.into())),
     }
 }
 

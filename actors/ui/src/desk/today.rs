@@ -141,7 +141,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let tasks = if is_today { Some(tasks::view(&rows, &day, others).await?) } else { None };
     let (sums, lists) = sections(&rows, &day, date);
     let clock = super::clock::view(&context, &desk);
-    let day_end = desk.hotel.times.day_end.to_string();
+    let day_end = format::time(locale, desk.hotel.times.day_end);
     let day = DayChoice::new(&context, &desk, date);
     let page = TodayPage { day, clock, done, tasks, problems, day_end, sums, lists, free };
     let title = if is_today { text!(locale, "desk-today") } else { format::day(locale, date) };
