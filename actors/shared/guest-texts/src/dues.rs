@@ -11,7 +11,7 @@ pub struct Dues {
     /// The amount requested by a payment link, or owed after the booking has ended.
     pub owed: i64,
     /// [`Reservation::deposit_due`].
-    deposit: i64,
+    pub deposit: i64,
     pub scheduled: Vec<ScheduledCharge>,
     pub at_hotel: i64,
 }

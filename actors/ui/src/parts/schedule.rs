@@ -1,9 +1,10 @@
 //! When a guest pays how much: now, by a date, from the saved card, or at the hotel.
 
 use contracts::reservations::{
-    Deposit, FolioItem, Quote, Reservation, ScheduledCharge, Status, StayChange, TransferTerms,
+    Deposit, FolioItem, Quote, Reservation, ScheduledCharge, StayChange, TransferTerms,
 };
 use domain::{Currency, Date, Money, TaxAmount};
+use guest_texts::Dues;
 use protocol::Timestamp;
 use serde::Serialize;
 
@@ -96,36 +97,29 @@ impl Schedule {
         Self { now: amount, ..terms.for_rest(rest) }
     }
 
-    /// That of a booking that was confirmed.
+    /// That of a booking that was confirmed: its [`Dues`], as in its mails.
     pub fn of_booking(booking: &Reservation, now: Timestamp) -> Self {
-        let due = booking.totals().due_for_stay;
-        let is_collected =
-            booking.is_on_credit() || !matches!(booking.status(), Status::Confirmed | Status::CheckedIn);
-        let overdue = if is_collected { booking.overdue_at(now) } else { 0 };
-        let requested = booking.payment_request().map_or(0, |request| request.amount.min(due));
-        let charges = booking.scheduled_charges(now);
+        let dues = Dues::at(booking, now);
         let adjusts = |item: &FolioItem| item.is_fee() || item.is_discount();
-        let local = booking.booker_totals().due - due;
+        let local = booking.booker_totals().due - booking.totals().due_for_stay;
         let taxes = booking.price().taxes_at_hotel;
         // Otherwise a part is paid, or is for other charges, and only the bill explains the amount.
         let is_all_taxes = taxes.iter().map(|tax| tax.amount).sum::<i64>() == local;
-        let terms = Self {
-            now: 0,
+        Self {
+            now: dues.charging + dues.owed + dues.deposit,
             local,
             local_taxes: if is_all_taxes { taxes } else { Vec::new() },
-            at_hotel: due - overdue - sum(&charges),
+            at_hotel: dues.at_hotel,
             company: booking.company_total() + booking.folio.sum(adjusts)
                 - booking.folio.sum_of_guests(adjusts),
-            charges,
             has_card: booking.dues.card.is_some(),
-            due_on: booking.deposit_due_on().filter(|_| overdue.max(requested) == booking.deposit_due()),
+            due_on: booking.deposit_due_on().filter(|_| dues.charging + dues.owed == 0),
+            charges: dues.scheduled,
             has_account: booking.transfer_account().is_some(),
             transfer: None,
             currency: booking.currency,
             time_zone: booking.time_zone.clone(),
-        };
-        let now = overdue.max(requested);
-        Self { now, ..terms.for_rest(due - now) }
+        }
     }
 
     /// That of a confirmed booking after a change.
