@@ -12,6 +12,7 @@ pub(crate) struct ExtraField {
     pub name: String,
     pub label: String,
     price: String,
+    /// A larger quantity is priced as this one, so a page that is updated in place then replaces the field too.
     most: u32,
     pub quantity: u32,
 }
