@@ -11,13 +11,13 @@ use protocol::{Principal, Timestamp};
 
 use super::dues::collect;
 use super::stay::arrival;
-use super::{cancel_open_payment, mail, record, release_rooms, save, set_state};
+use super::{cancel_open_payment, mail, mail_hotel, record, release_rooms, save, set_state};
 use crate::booking::dues::credit::within_rights;
 use crate::folio::Posting;
 use crate::folio::refund::refund_overpayment;
 use crate::frame::{access, clock, zone};
 use crate::records::timer::Timer;
-use crate::{Effect, Occasion, Recipient, Turn, frame};
+use crate::{Occasion, Turn, frame};
 
 #[group::handler]
 fn cancel_within_rights(turn: &mut Turn<'_>, request: Cancel) -> Result<Reservation, Refusal> {
@@ -91,8 +91,7 @@ pub(crate) fn carry_out(
         mail(turn, Occasion::Cancelled, &mut reservation);
         collect::collect(turn, &mut reservation, now);
     } else if reservation.terms.option_until.is_some() && by != CancelledBy::Hotel {
-        let (id, occasion) = (reservation.id, Occasion::Cancelled);
-        turn.effect(id.0, &Effect::Mail { reservation: id, occasion, to: Recipient::Hotel });
+        mail_hotel(turn, Occasion::Cancelled, &reservation);
     }
     save(turn, reservation, now)
 }

@@ -12,12 +12,12 @@ use contracts::reservations::{
 use domain::{Hotel, ReservationId, StayMail};
 use protocol::Timestamp;
 
-use crate::booking::{has_mail_text, is_active, register, require_status};
+use crate::booking::{has_mail_text, is_active, queue_mail, register, require_status};
 use crate::frame::zone;
 use crate::hotel::mail_limits;
 use crate::hotel::mail_limits::Wording;
 use crate::records::RESERVATIONS;
-use crate::{Effect, Occasion, Recipient, Turn, frame};
+use crate::{Occasion, Recipient, Turn, frame};
 
 /// Whether the stay is paid, or guaranteed by a card, a portal or a company. It does not matter who has entered the booking:
 /// anybody can phone, send an enquiry, or book at a portal without paying.
@@ -137,7 +137,5 @@ fn send_if_due(turn: &mut Turn<'_>, reservation: &mut Reservation, now: Timestam
 fn mail(turn: &mut Turn<'_>, reservation: &mut Reservation, now: Timestamp) {
     reservation.correspondence.keys_sent_at = Some(now);
     reservation.correspondence.keys_known = Some((now, reservation.dates().check_out()));
-    let id = reservation.id;
-    let occasion = Occasion::Keys { at: now };
-    turn.effect(id.0, &Effect::Mail { reservation: id, occasion, to: Recipient::Guest });
+    queue_mail(turn, reservation.id, Occasion::Keys { at: now }, Recipient::Guest);
 }

@@ -278,8 +278,7 @@ fn mail_guest(turn: &mut Turn<'_>, occasion: Occasion, reservation: &mut Reserva
             return;
         }
     }
-    let id = reservation.id;
-    turn.effect(id.0, &Effect::Mail { reservation: id, occasion, to: Recipient::Guest });
+    queue_mail(turn, reservation.id, occasion, Recipient::Guest);
 }
 
 /// Sends mails to the guest and to the hotel.
@@ -288,8 +287,14 @@ fn mail(turn: &mut Turn<'_>, occasion: Occasion, reservation: &mut Reservation) 
     mail_hotel(turn, occasion, reservation);
 }
 
-/// The ordering key differs from that of the guest's mails, so that a hotel's broken mailbox does not delay them.
 fn mail_hotel(turn: &mut Turn<'_>, occasion: Occasion, reservation: &Reservation) {
-    let id = reservation.id;
-    turn.effect(id.0 ^ 1, &Effect::Mail { reservation: id, occasion, to: Recipient::Hotel });
+    queue_mail(turn, reservation.id, occasion, Recipient::Hotel);
+}
+
+/// Each recipient has its own ordering key, so that a hotel's broken mailbox does not delay the guest's mails.
+fn queue_mail(turn: &mut Turn<'_>, reservation: ReservationId, occasion: Occasion, to: Recipient) {
+    turn.effect(
+        reservation.0 ^ u128::from(to == Recipient::Hotel),
+        &Effect::Mail { reservation, occasion, to },
+    );
 }

@@ -27,7 +27,7 @@ use protocol::Principal;
 use self::matching::{Likeness, Profile};
 use self::provisional::Arrived;
 use self::quote::Priced;
-use super::{author, find, record, save};
+use super::{author, find, mail_hotel, record, save};
 use crate::booking::indexes::{BY_EXTERNAL_ID, BY_NUMBER};
 use crate::folio::Posting;
 use crate::folio::portal::keep_fee;
@@ -37,7 +37,7 @@ use crate::inventory::room_nights;
 use crate::inventory::room_nights::Rooms;
 use crate::records::{COMPANIES, RESERVATIONS, ROOMS};
 use crate::rooms::trees::ROOM_NUMBERS;
-use crate::{Effect, Occasion, Recipient, Turn, companies, frame, hotel};
+use crate::{Occasion, Turn, companies, frame, hotel};
 
 #[group::handler]
 fn record_reservations(turn: &mut Turn<'_>, request: RecordReservations) -> Result<Vec<Recorded>, Refusal> {
@@ -256,8 +256,7 @@ impl<'a> Recorder<'a> {
             room_nights::mark_overbooked(turn, &room_nights::of_reservation(&saved).taken, self.server_date);
         overbooked.retain(|night| *night >= self.posting.today);
         if !overbooked.is_empty() && matches!(saved.origin.source, Source::Channel { .. }) {
-            let occasion = Occasion::Overbooked { version: saved.version };
-            turn.effect(saved.id.0, &Effect::Mail { reservation: saved.id, occasion, to: Recipient::Hotel });
+            mail_hotel(turn, Occasion::Overbooked { version: saved.version }, &saved);
         }
         (saved, overbooked)
     }
