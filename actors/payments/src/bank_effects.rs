@@ -275,7 +275,7 @@ impl BankEffects {
             return report(payment, unknown);
         }
         let key = format!("{refund}-{}", context.attempt / ATTEMPTS_PER_KEY);
-        self.bank.check_epoch().await.map_err(|error| Transient(error.to_string()))?;
+        self.bank.check_epoch().await?;
         match self.bank.refund(payment, refund, intent, amount, &reason, &key).await {
             Ok(status) => report_status(status),
             Err(BankError::Unavailable { why, .. }) => Err(Transient(why)),
