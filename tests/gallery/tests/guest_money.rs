@@ -212,8 +212,8 @@ mod with_tools {
 
         let (page, pdf) = (with_link(&site, booking.id).await.1, pdf(&site, booking.id).await);
         assert!(!page.has("To pay now") && !pdf.contains("Due now"), "{pdf} {}", page.body);
-        let at_hotel = part(&page, "To pay at the hotel", "</dd>").rsplit('>').next().unwrap();
-        assert!(at_hotel.starts_with('€') && pdf.contains(at_hotel), "{at_hotel} is not in {pdf}");
+        assert!(pdf.contains("To pay at the hotel €20.00 City tax €18.60, at the hotel"), "{pdf}");
+        assert!(part(&page, "To pay at the hotel", "</dd>").ends_with("€38.60"), "{}", page.body);
     }
 
     #[tokio::test]
