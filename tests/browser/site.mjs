@@ -108,6 +108,14 @@ export async function site() {
   await accessible(page, "site-photos");
   await page.getByRole("button", { name: "Schließen" }).click();
   await shoot(page, "site-home");
+  // On a phone, the calendar's bar stays at the top only as long as there are days below it.
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.locator("#calendar").evaluate((calendar) => {
+    calendar.open = true;
+    calendar.lastElementChild.scrollIntoView({ behavior: "instant" });
+  });
+  const [bar, help] = [await page.locator("#calendar .pages").boundingBox(), await page.locator("#calendar > p").boundingBox()];
+  assert(bar.y + bar.height <= help.y, "the calendar's bar covers its help");
 
   const other = createServer((_, response) => {
     response.writeHead(200, { "Content-Type": "text/html", "Content-Security-Policy": `default-src 'self'; script-src ${SERVER_URL}` });
@@ -132,6 +140,7 @@ export async function site() {
   await page.locator("#f-email").fill("gerda@guest.example");
   await card(page, "4242 4242 4242 4242");
   await arrive(page, /\/bookings\/rsv_[^/]*$/);
+  await page.locator(":focus > h1", { hasText: "bestätigt" }).waitFor();
   assert.match(await page.locator("main").innerText(), /3 Gäste/);
   await shoot(page, "site-booking");
   const logo = await page.locator(".mark img").getAttribute("src");

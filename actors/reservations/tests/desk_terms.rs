@@ -326,3 +326,20 @@ fn an_option_follows_a_test_clock_and_outlives_it() {
     go_to(&bench, "2026-12-11T10:00:00Z");
     assert_eq!((statuses(), bench.violations()), ([Status::Expired; 2], vec![]));
 }
+
+#[test]
+fn a_hold_that_grows_beyond_the_limit_loses_its_transfer_before_the_code() {
+    let (bench, visitor) = (open_inn(|_| ()), guest_session("gst_1"));
+    let held = hold(&bench, &visitor, offer(&bench, FLEXIBLE)).unwrap();
+    let request = Confirm {
+        reservation: held.id,
+        code: None,
+        has_verified_account: false,
+        by_transfer: true,
+        expect: None,
+    };
+    assert_eq!(bench.call(&visitor, request).unwrap().awaited(), Some(Awaited::EmailCode));
+    // One of three rooms can be booked without a card.
+    let grown = change(&bench, &visitor, &held, nights(DAY, 3), 2).unwrap().reservation;
+    assert_eq!((grown.awaited(), grown.transfer_terms()), (Some(Awaited::Payment), None));
+}

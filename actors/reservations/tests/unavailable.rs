@@ -8,6 +8,7 @@ use protocol::Principal;
 use serde_json::json;
 
 use crate::common::*;
+use crate::several_rooms::{chosen, room};
 
 const DAY: &str = "2026-12-24";
 
@@ -47,6 +48,11 @@ fn lengths(min_stay: Option<u8>, max_stay: Option<u8>) -> PriceRules {
     PriceRules { restrictions: vec![rule], ..PriceRules::default() }
 }
 
+/// The reason's name in the API, and its sentence.
+fn worded(reason: Option<Unavailable>) -> (&'static str, String) {
+    reason.map_or_default(|reason| (reason.as_str(), wording::for_developers(&reason)))
+}
+
 fn min_stay(nights: u8) -> Option<Unavailable> {
     Some(Unavailable::Restricted(Restriction::MinStay { day: date(DAY), nights }))
 }
@@ -67,11 +73,6 @@ fn the_rules_of_rate_plans_and_the_party_have_their_reasons() {
     assert_eq!(why(lengths(Some(3), None), search(3, 5, 3)), None);
     let too_long = Unavailable::Restricted(Restriction::MaxStay { day, nights: 4 });
     assert_eq!(why(lengths(None, Some(4)), search(5, 2, 1)), Some(too_long));
-    let early = PriceRules { advance_days_min: 300, ..PriceRules::default() };
-    assert_eq!(
-        why(early, search(2, 2, 1)),
-        Some(Unavailable::Restricted(Restriction::ClosedToArrival { day }))
-    );
     assert_eq!(why(PriceRules::default(), search(2, 3, 1)), Some(Unavailable::TooManyGuests { sleeps: 2 }));
     assert_eq!(why(PriceRules::default(), search(2, 4, 4)), Some(Unavailable::TooFewRooms));
 
@@ -87,6 +88,63 @@ fn the_rules_of_rate_plans_and_the_party_have_their_reasons() {
     })
     .unwrap();
     assert_eq!(reason(&bench, &anyone, search(2, 2, 1)), Some(Unavailable::NoPrice));
+}
+
+#[test]
+fn an_advance_purchase_window_names_the_nearest_arrival_in_it() {
+    for (rules, name, date) in [
+        (PriceRules { advance_days_min: 30, ..PriceRules::default() }, "min_advance", "Thu, 31 Dec 2026"),
+        (
+            PriceRules { advance_days_max: Some(9), ..PriceRules::default() },
+            "max_advance",
+            "Thu, 10 Dec 2026",
+        ),
+    ] {
+        let bench = with_rules(&rules);
+        crate::collection::go_to(&bench, "2026-12-01T10:00:00Z");
+        let (reason, text) = worded(reason(&bench, &Principal::anonymous(), search(2, 2, 1)));
+        assert!(reason == name && text.contains(date), "{reason}: {text}");
+    }
+}
+
+#[test]
+fn chosen_rooms_have_the_hardest_of_their_own_reasons() {
+    let (bench, stay) = (open(), nights(DAY, 2));
+    let why =
+        |chosen_rooms| reason(&bench, &Principal::anonymous(), GetOffers { chosen_rooms, ..search(2, 1, 1) });
+    let (double, single) = (|plan| room(0, plan, stay, 2), |guests| room(1, 0, stay, guests));
+    assert_eq!(why(vec![double(0), single(1)]), None);
+    assert_eq!(why(vec![double(0), double(0), double(1)]), Some(Unavailable::TooFewRooms));
+    assert_eq!(worded(why(vec![double(0), single(2)])).1, "One of the chosen rooms sleeps only 1.");
+    change_hotel(&bench, |hotel| hotel.room_types[0].rate_plans[1].rules = lengths(Some(7), None)).unwrap();
+    assert_eq!(why(vec![double(1), single(1)]), min_stay(7), "although the other rate is on sale");
+    set(&bench, 1, 1, CalendarChange { rooms: Some(Some(0)), ..CalendarChange::default() });
+    assert_eq!(
+        why(vec![double(1), single(1)]),
+        Some(Unavailable::TooFewRooms),
+        "the doubles are not sold out"
+    );
+}
+
+#[test]
+fn a_change_of_different_rooms_has_its_reason() {
+    let (bench, ann, stay) = (open(), user("ann"), nights("2026-12-20", 2));
+    let quote = chosen(&bench, vec![room(0, 0, stay, 2), room(1, 0, stay, 1)]).unwrap().unwrap();
+    let change =
+        GetOffers { stay: nights(DAY, 2), ..GetOffers::as_booked(&hold(&bench, &ann, quote).unwrap(), None) };
+    set(&bench, 1, 1, CalendarChange { min_stay: Some(3), ..CalendarChange::default() });
+    assert_eq!(reason(&bench, &ann, change), min_stay(3));
+}
+
+#[test]
+fn a_change_that_only_more_flexible_rates_would_allow_says_so() {
+    let (bench, ann) = (open(), user("ann"));
+    let saver = hold(&bench, &ann, offers(&bench, nights(DAY, 2), 2, 1).unwrap().remove(1).quote).unwrap();
+    pay(&bench, &saver, 1);
+    change_hotel(&bench, |hotel| hotel.room_types[0].rate_plans[1].active = false).unwrap();
+    let longer = GetOffers { stay: nights(DAY, 3), ..GetOffers::as_booked(&saver, None) };
+    let text = "Rates with more flexible terms are no longer available for this booking.";
+    assert_eq!(worded(reason(&bench, &ann, longer)), ("terms_are_fixed", text.to_owned()));
 }
 
 #[test]

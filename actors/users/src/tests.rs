@@ -692,6 +692,10 @@ fn staff_invites_and_removes_colleagues() {
     let names = |users| fixture.bench.call(&clerk, GetStaffNames { hotel: inn, users }).unwrap();
     assert_eq!(names(vec![id, UserId(99)]), [(id, "Łucja".to_owned())]);
 
+    // A manager cannot give up the role, neither by an invitation nor directly.
+    let role = HotelRole::Housekeeper;
+    fixture.bench.call(&clerk, InviteStaff { hotel: inn, email: EMAIL.into(), role }).unwrap();
+    assert_eq!(fixture.bench.call(&me, AcceptInvitations { expect: None }), Err(Refusal::OwnRole));
     let remove = |caller: &Principal, user| fixture.bench.call(caller, RemoveStaff { hotel: inn, user });
     assert_eq!(remove(&Principal { subject: id.to_string(), ..clerk.clone() }, id), Err(Refusal::OwnRole));
     remove(&clerk, id).unwrap();

@@ -12,7 +12,7 @@ const HOTEL: usize = 11;
 
 impl Gallery {
     /// Sets a room aside for two nights in a month.
-    pub(crate) async fn block(&self) -> Block {
+    pub async fn block(&self) -> Block {
         let hotel = hotel(HOTEL);
         let room_type = self.as_partner(GetHotel { hotel }).await.room_types.remove(0);
         let now = self.as_partner(GetHotelTime { hotel }).await;

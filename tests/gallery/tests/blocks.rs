@@ -1,6 +1,6 @@
 //! Blocks at the desk, and their link for guests.
 
-use contracts::reservations::{GetBlock, GetHotel, GetHotelTime};
+use contracts::reservations::{GetBlock, GetHotel, GetHotelTime, GetManagedHotel, Precondition, PutHotel};
 use gallery::STAFF_EMAIL;
 use poem::Request;
 use poem::http::Method;
@@ -72,4 +72,21 @@ async fn a_block_is_made_filled_by_a_list_and_released() {
     assert!(invited.has("Choir") && invited.has(&format!("value=\"{from}\"")), "{}", invited.body);
     browser.post(&format!("{path}/release"), &[("csrf", &csrf)]).await;
     assert!(site.browser().get(&link).await.has("can no longer be booked with its code"));
+}
+
+#[tokio::test]
+async fn the_link_of_a_block_of_singles_opens_with_one_guest_and_a_room() {
+    let site = Site::start().await;
+    let block = site.block().await;
+    let mut hotel = site.as_administrator(GetManagedHotel { hotel: block.hotel }).await.hotel;
+    hotel.room_types[0].sleeps = 1;
+    site.as_administrator(PutHotel::new(hotel, Precondition::None)).await;
+    let (link, stay) = (block.booking_path().replace("#rooms", ""), block.dates());
+    let with_dates = format!("{link}&check_in={}&check_out={}", stay.check_in(), stay.check_out());
+    for path in [&link, &with_dates] {
+        let page = site.browser().get(path).await;
+        assert!(page.has("name=\"offer\"") && page.has("1 guest"), "{path}: {}", page.body);
+    }
+    let for_two = site.browser().get(&format!("{link}&guests=2")).await;
+    assert!(!for_two.has("name=\"offer\"") && for_two.has("sleeps 1"), "{}", for_two.body);
 }

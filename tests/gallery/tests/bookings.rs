@@ -150,3 +150,10 @@ async fn a_cancelled_booking_says_who_cancelled_and_has_refund_receipts() {
     let shown = browser.get(&format!("/bookings/{reservation}?key={}", site.tag(reservation).await)).await;
     assert!(shown.has("The partner you booked with cancelled this booking."));
 }
+
+#[tokio::test]
+async fn a_completed_stay_does_not_speak_of_cancelling() {
+    let site = Site::start().await;
+    let (_, page) = crate::guest_money::with_link(&site, site.book(Status::CheckedOut).await).await;
+    assert!(page.has("Anyone with this code") && !page.has("cancel the booking"), "{}", page.body);
+}

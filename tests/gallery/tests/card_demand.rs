@@ -6,7 +6,9 @@ use protocol::Slot;
 
 use crate::browser::{Browser, Seen};
 use crate::desk_booking::{open, submit};
+use crate::going_live::{change, set_terms};
 use crate::site::Site;
+use crate::steps::{book, mailed_code};
 
 const GUEST: [(&str, &str); 3] =
     [("name", "Ada"), ("email", "ada@guest.example"), ("payment_method", "pm_card_visa")];
@@ -70,4 +72,54 @@ async fn without_a_bank_the_checkout_begins_with_the_refusal() {
     configure(&site, all_need_a_card()).await;
     let page = checkout(&site, &mut site.browser()).await;
     assert!(page.has("cannot be made online") && page.has("Send an enquiry"), "{}", page.body);
+}
+
+/// The checkout of a rate of which a part is paid in advance, at a hotel that takes transfers.
+async fn checkout_with_transfer(site: &Site, browser: &mut Browser, due: PaymentDue, percent: u8) -> Seen {
+    change(site, |hotel| {
+        (hotel.invoicing.iban, hotel.transfer_days) = (Some("DE89370400440532013000".into()), Some(5));
+        set_terms(hotel, due, percent);
+    })
+    .await;
+    let page = open(browser, &format!("/hotels/{}", gallery::hotel(0))).await;
+    open(browser, &format!("/checkout?offer={}", page.hidden("offer"))).await
+}
+
+#[tokio::test]
+async fn the_checkout_offers_no_transfer_that_a_limit_would_refuse() {
+    for (due, percent) in [(PaymentDue::Deposit, 30), (PaymentDue::Now, 0)] {
+        let site = Site::start().await;
+        let mut browser = site.browser();
+        assert!(checkout_with_transfer(&site, &mut browser, due, percent).await.has("Book and transfer"));
+        configure(&site, all_need_a_card()).await;
+        let page = checkout_with_transfer(&site, &mut browser, due, percent).await;
+        assert!(!page.has("Book and transfer"), "{due:?}: {}", page.body);
+        let paying = book(&mut browser, &page, "Ada", "ada@guest.example", "pm_card_visa").await;
+        let paid = browser.follow(&paying).await;
+        assert!(browser.follow(&paid).await.has("is confirmed"), "{due:?}");
+    }
+}
+
+#[tokio::test]
+async fn without_a_bank_the_checkout_of_a_transfer_begins_with_the_refusal() {
+    for (due, percent) in [(PaymentDue::Deposit, 30), (PaymentDue::Now, 0)] {
+        let site = Site::start().await.without_bank().await;
+        configure(&site, all_need_a_card()).await;
+        let page = checkout_with_transfer(&site, &mut site.browser(), due, percent).await;
+        assert!(page.has("cannot be made online") && page.has("Send an enquiry"), "{due:?}: {}", page.body);
+    }
+}
+
+#[tokio::test]
+async fn a_transfer_that_a_limit_ends_after_the_code_is_explained_and_not_offered_again() {
+    let site = Site::start().await;
+    let mut browser = site.browser();
+    let page = checkout_with_transfer(&site, &mut browser, PaymentDue::Deposit, 30).await;
+    let page =
+        submit(&mut browser, &page.body, "/checkout/book", &[GUEST[0], GUEST[1], ("by_transfer", "1")]).await;
+    configure(&site, all_need_a_card()).await;
+    let page =
+        submit(&mut browser, &page.body, "/confirm", &[("code", &mailed_code(&site, "ada@guest.example"))])
+            .await;
+    assert!(page.has("cannot be paid by bank transfer") && !page.has("Book and transfer"), "{}", page.body);
 }

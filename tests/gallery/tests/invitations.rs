@@ -170,3 +170,15 @@ async fn a_manager_cannot_invite_herself_to_another_role() {
     assert!(page.has("your own role"), "{}", page.body);
     assert!(open_invitation(&site, &mut browser).await.is_none());
 }
+
+#[tokio::test]
+async fn a_manager_cannot_give_up_her_role_by_an_invitation() {
+    let site = Site::start().await;
+    let hotel = colleague(&site, HotelRole::Manager).await.hotel;
+    site.as_administrator(InviteStaff { hotel, email: NEW.into(), role: HotelRole::Housekeeper }).await;
+    let mut browser = site.browser();
+    let page = open_invitation(&site, &mut browser).await.unwrap();
+    let answer = accept(&mut browser, &page, "").await;
+    assert_eq!(role_of_colleague(&site).await, HotelRole::Manager);
+    assert!(answer.has("your own role"), "{}", answer.body);
+}

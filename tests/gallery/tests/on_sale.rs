@@ -14,6 +14,7 @@ use crate::site::{Site, TODAY};
 
 const CHECK: &str = "/hotel/going-live";
 const PARTLY: &str = "Guests can book, but not all of your rooms";
+const UNSOLD: &str = "Family room cannot be booked on any dates.";
 const SHARE: &str = "unguaranteed_rooms_percent";
 
 async fn inn() -> Site {
@@ -40,7 +41,8 @@ async fn a_room_type_without_a_price_is_named_by_the_check_and_by_today() {
     assert!(check.has("Double room under the roof: guests find a room from"), "{}", check.body);
     for path in [CHECK, ""] {
         let page = desk(&mut staff, path).await;
-        assert_eq!(page.body.matches("Family room has no price").count(), 1, "{path}: {}", page.body);
+        assert_eq!(page.body.matches(UNSOLD).count(), 1, "{path}: {}", page.body);
+        assert!(page.has("has no price"), "{path}: {}", page.body);
     }
     change(&site, |hotel| hotel.room_types[2].active = false).await;
     assert!(desk(&mut staff, CHECK).await.has(ONLINE) && !desk(&mut staff, "").await.has("has no price"));
@@ -57,13 +59,19 @@ async fn a_calendar_that_allows_no_stay_is_named_with_its_reason() {
         ..CalendarChange::default()
     };
     for (change, why) in [
-        (CalendarChange { stop_sell: Some(true), ..open.clone() }, "Family room is closed for sale"),
-        (CalendarChange { rooms: Some(Some(0)), ..open.clone() }, "Family room has no free room"),
-        (CalendarChange { closed_to_arrival: Some(true), ..open.clone() }, "Family room: its restrictions"),
+        (
+            CalendarChange { stop_sell: Some(true), ..open.clone() },
+            "The night of Mon, 3 Mar 2025 is closed for sale",
+        ),
+        (CalendarChange { rooms: Some(Some(0)), ..open.clone() }, "are sold out"),
+        (
+            CalendarChange { closed_to_arrival: Some(true), ..open.clone() },
+            "cannot arrive on Mon, 3 Mar 2025",
+        ),
     ] {
         set_nights(&site, 600, change).await;
         let check = desk(&mut staff, CHECK).await;
-        assert!(check.has(PARTLY) && check.has(why), "{why}: {}", check.body);
+        assert!(check.has(PARTLY) && check.has(UNSOLD) && check.has(why), "{why}: {}", check.body);
         assert!(desk(&mut staff, "").await.has(why), "{why}");
     }
 }
@@ -95,6 +103,7 @@ async fn the_first_stay_is_one_that_guests_are_offered() {
     assert!(offers.iter().any(|offer| offer.quote.room_name == "Family room"));
     // Private rates are a decision, and no task.
     assert!(check.has(ONLINE) && check.has("under the roof has only private"), "{}", check.body);
+    assert!(!desk(&mut staff, "").await.has("under the roof cannot be booked"));
     assert!(!desk(&mut staff, "").await.has("has only private"));
 }
 

@@ -1,7 +1,8 @@
 //! The calendar of rates at the desk.
 
 use contracts::reservations::{
-    CalendarChange, GetCalendar, GetHotel, GetHotelTime, GetOffers, ListCalendarChanges, Nights, SetCalendar,
+    CalendarChange, GetCalendar, GetHotel, GetHotelTime, GetManagedHotel, GetOffers, ListCalendarChanges,
+    Nights, SetCalendar,
 };
 use domain::{Date, StayDates};
 use gallery::STAFF_EMAIL;
@@ -150,4 +151,20 @@ async fn nights_that_are_over_and_a_week_without_days_are_not_saved() {
     assert!(past.has("This night is over"), "{}", past.body);
     assert!(no_day.has("Choose at least one day"), "{}", no_day.body);
     assert!(!desk(&mut browser, "/rates?from=2024-06-01").await.has("aria-invalid"));
+}
+
+#[tokio::test]
+async fn a_season_without_a_weekday_is_not_saved() {
+    let (site, hotel) = (Site::start().await, gallery::hotel(0));
+    let (mut browser, path) = (manager(&site).await, format!("/desk/{hotel}/hotel/seasons"));
+    let summer = "seasons.0.name=Summer&seasons.0.valid_from=2025-06-01&seasons.0.valid_until=2025-08-31";
+    let weekdays = async || -> Vec<u8> {
+        let seasons = site.as_administrator(GetManagedHotel { hotel }).await.hotel.seasons;
+        seasons.iter().map(|season| season.nights.weekdays).collect()
+    };
+    let page = crate::taxes::save(&mut browser, &path, summer).await;
+    assert_eq!(weekdays().await, [] as [u8; 0]);
+    assert!(page.has("id=\"f-seasons-0-weekdays-note\"") && page.has("at least 1"), "{}", page.body);
+    crate::taxes::save(&mut browser, &path, &format!("{summer}&seasons.0.weekdays=tuesday")).await;
+    assert_eq!(weekdays().await, [0b10]);
 }

@@ -4,6 +4,7 @@ use gallery::PASSWORD;
 use poem::http::StatusCode;
 
 use crate::browser::{Browser, Seen, assert_well_formed, escape};
+use crate::site::Site;
 
 /// Goes from a hotel's page to the checkout of its first offer.
 pub async fn to_checkout(browser: &mut Browser) -> Seen {
@@ -36,6 +37,13 @@ pub async fn pay(browser: &mut Browser, path: &str, page: &Seen, card: &str) -> 
     let [csrf, once, expected] = ["csrf", "once", "expected"].map(|name| page.hidden(name));
     let fields = [("csrf", &*csrf), ("once", &once), ("expected", &expected), ("payment_method", card)];
     browser.post(path, &fields).await
+}
+
+/// The six digits that were mailed to a guest.
+pub fn mailed_code(site: &Site, email: &str) -> String {
+    let mail =
+        test_support::read_mails(site.mails()).into_iter().find(|mail| mail.to.contains(email)).unwrap();
+    mail.text.split(|one: char| !one.is_ascii_digit()).find(|digits| digits.len() == 6).unwrap().to_owned()
 }
 
 /// Signs in to a sample account.

@@ -145,6 +145,15 @@ async fn the_desk_gives_the_reason() {
 }
 
 #[tokio::test]
+async fn the_choice_of_rooms_gives_the_reason() {
+    let site = Site::start().await;
+    change_calendar(&site, 1, |_| CalendarChange { min_stay: Some(3), ..CalendarChange::default() }).await;
+    let path = format!("/checkout/rooms?hotel={}&{}&guests=4&rooms=2", gallery::hotel(0), dates(0, 2));
+    let page = open(&mut site.browser(), &path).await;
+    assert!(page.has("the minimum stay is 3 nights") && !page.has("divide them"), "{}", page.body);
+}
+
+#[tokio::test]
 async fn italian_has_no_article_before_a_weekday() {
     let site = Site::start().await;
     change_calendar(&site, 1, |_| CalendarChange { stop_sell: Some(true), ..CalendarChange::default() })

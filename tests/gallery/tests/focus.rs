@@ -1,0 +1,52 @@
+//! After a guest's action, the part of her booking's page that reports it has the focus.
+
+use domain::PaymentDue;
+
+use crate::browser::Seen;
+use crate::desk_booking::{open, submit};
+use crate::going_live::{change, set_terms};
+use crate::site::Site;
+use crate::steps::{book, mailed_code, pay, to_checkout};
+
+/// The first element that asks for the focus, up to the end of its first paragraph or of the header.
+fn focused(page: &Seen) -> &str {
+    let rest = page.body.split_once(" autofocus>").map_or("", |(_, rest)| rest);
+    rest.split("</p>").next().unwrap().split("</header>").next().unwrap()
+}
+
+#[tokio::test]
+async fn a_booking_and_its_cancellation_are_announced_once() {
+    let site = Site::start().await;
+    let mut browser = site.browser();
+    let checkout = to_checkout(&mut browser).await;
+    let paying = book(&mut browser, &checkout, "Ada", "ada@guest.example", "pm_card_visa").await;
+    let path = browser.follow(&paying).await.location;
+    let page = open(&mut browser, &path).await;
+    assert!(focused(&page).contains("is paid and confirmed"), "{}", page.body);
+    assert_eq!(focused(&open(&mut browser, &path).await), "");
+    let page = open(&mut browser, &format!("{path}/cancel")).await;
+    let page = submit(&mut browser, &page.body, "/cancel", &[]).await;
+    assert!(focused(&page).contains("This booking is cancelled"), "{}", page.body);
+}
+
+#[tokio::test]
+async fn a_confirmation_by_code_and_a_later_payment_are_announced() {
+    let site = Site::start().await;
+    change(&site, |hotel| set_terms(hotel, PaymentDue::AtHotel, 0)).await;
+    let mut browser = site.browser();
+    let checkout = to_checkout(&mut browser).await;
+    let confirm = book(&mut browser, &checkout, "Ada", "ada@guest.example", "").await.location;
+    let page = open(&mut browser, &confirm).await;
+    let page =
+        submit(&mut browser, &page.body, "/confirm", &[("code", &mailed_code(&site, "ada@guest.example"))])
+            .await;
+    assert!(focused(&page).contains("is confirmed"), "{}", page.body);
+
+    site.tick().await;
+    let balance = confirm.replace("/confirm", "/balance");
+    let page = open(&mut browser, &balance).await;
+    let paying = pay(&mut browser, &balance, &page, "pm_card_visa").await;
+    let paid = browser.follow(&paying).await;
+    let page = browser.follow(&paid).await;
+    assert!(focused(&page).contains("We have received your payment of €"), "{}", page.body);
+}
