@@ -121,14 +121,15 @@ impl<'a> Checkout<'a> {
         Some(context.redirect_with(&enquiry, "heed", why))
     }
 
-    /// The hold that this visitor would get, for its limit of unpaid rooms. `None` for rooms that are paid at once, which have no limit,
-    /// and without an answer.
+    /// The hold that this visitor would get, for its limit of unpaid rooms. `None` for rooms that can only be paid at once by
+    /// card, which have no limit, and without an answer.
     async fn preview(&self, context: &mut PageContext) -> Option<Result<Reservation, Refusal>> {
-        if self.quote.total > 0 && self.quote.due_now() == self.quote.total {
+        let quote = &self.quote;
+        if quote.total > 0 && quote.due_now() == quote.total && quote.payment.transfer.is_none() {
             return None;
         }
         let hold = Hold {
-            quote: self.quote.clone(),
+            quote: quote.clone(),
             guest: Guest { name: String::new(), email: None, phone: None },
             requests: None,
             reference: None,
@@ -333,8 +334,10 @@ async fn page(
     let now = context.hotel_now;
     form.offer("/arrival", details::arrival_choices(locale, profile.times.check_in));
     let mut is_limited = checkout.is_limited;
+    let lacks_transfer =
+        |hold: &Reservation| quote.payment.transfer.is_some() && hold.transfer_terms().is_none();
     let (limit, schedule) = match checkout.preview(context).await {
-        Some(Ok(hold)) if hold.terms.unpaid_limit.is_some() => {
+        Some(Ok(hold)) if hold.terms.unpaid_limit.is_some() || lacks_transfer(&hold) => {
             (limit_message(&hold), Schedule::of_hold(&hold, hold.due_now()))
         }
         preview => {

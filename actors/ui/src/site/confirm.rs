@@ -72,8 +72,14 @@ pub(super) async fn send(
     let confirmed =
         use_cases::confirmation::confirm(context.client(), call, &account, hold.id, code, by_transfer, None)
             .await;
+    let no_transfer = wording::for_guests(context.locale, &Refusal::Invalid(InvalidField::NoTransfer));
     match or_refusal(confirmed)? {
-        Ok(reservation) => Ok(reservation),
+        Ok(reservation) => {
+            if hold.terms.deposit.is_some() && reservation.terms.deposit.is_none() {
+                context.flash("failed", no_transfer);
+            }
+            Ok(reservation)
+        }
         // Nothing that the guest can do would confirm the hold, so its rooms are released.
         Err(refusal @ Refusal::UnpaidLimitReached) => {
             context
@@ -86,8 +92,8 @@ pub(super) async fn send(
             };
             Ok(context.client().call(call, cancel).await.unwrap_or_else(|_| hold.clone()))
         }
-        Err(refusal @ Refusal::Invalid(InvalidField::NoTransfer)) => {
-            context.flash("failed", wording::for_guests(context.locale, &refusal));
+        Err(Refusal::Invalid(InvalidField::NoTransfer)) => {
+            context.flash("failed", no_transfer);
             Ok(hold.clone())
         }
         Err(_) => Ok(hold.clone()),

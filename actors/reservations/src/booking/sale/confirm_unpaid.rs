@@ -117,8 +117,7 @@ fn advance(turn: &mut Turn<'_>, reservation: &mut Reservation, now: Timestamp) {
             cancel_open_payment(turn, reservation);
             confirm(turn, reservation, checked, now);
         }
-        // The deposit can still be paid by card.
-        Err(_) if reservation.terms.deposit.is_some() => reservation.terms.deposit = None,
+        Err(_) if reservation.terms.deposit.is_some() => deposit::withdraw_transfer(reservation),
         Err(limit) => reservation.terms.unpaid_limit = Some(limit),
     }
 }

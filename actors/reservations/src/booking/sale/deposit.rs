@@ -57,6 +57,12 @@ pub(in crate::booking) fn defer(turn: &Turn<'_>, hold: &mut Reservation, now: Ti
     hold.parts.iter_mut().for_each(|part| part.payment = part.payment.without_card(&part.policy));
 }
 
+/// Leaves the card as the only way to pay a hold's deposit.
+pub(super) fn withdraw_transfer(hold: &mut Reservation) {
+    hold.terms.deposit = None;
+    hold.parts.iter_mut().for_each(|part| part.payment.transfer = None);
+}
+
 /// Calls [`defer`] for a new or changed hold that cannot be paid by card.
 pub(in crate::booking) fn defer_if_required(turn: &Turn<'_>, hold: &mut Reservation, now: Timestamp) {
     if hold.terms.deposit.is_none() && hold.parts.iter().any(|part| part.payment.needs_transfer()) {

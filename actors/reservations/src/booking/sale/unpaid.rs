@@ -13,6 +13,7 @@ use domain::email::mailbox;
 use domain::{Date, HotelId, PaymentDue, ReservationId, StayDates};
 use protocol::Timestamp;
 
+use super::deposit;
 use super::hold_limits::NETWORK_NIGHTS_FACTOR;
 use crate::booking::indexes::UNPAID;
 use crate::booking::trees::UnpaidRow;
@@ -58,12 +59,21 @@ pub(super) fn require_possible(turn: &Turn<'_>, hold: &Reservation, now: Timesta
     check(turn, hold, payable, now).map(drop).map_err(|_| Refusal::UnpaidLimitReached)
 }
 
-/// Sets the limit on a new or changed hold that its terms would not confirm, so that the checkout's preview can ask for the card or the
-/// payment. Confirmation checks again, and only then counts the other bookings of the verified address.
+/// Sets the limit on a new or changed hold that its terms would not confirm, and withdraws a transfer that would exceed one, so that the
+/// checkout's preview can ask for the card or the payment. Confirmation checks again, and only then counts the other bookings of the
+/// verified address.
 pub(in crate::booking) fn limit_hold(turn: &Turn<'_>, hold: &mut Reservation, now: Timestamp) {
     hold.terms.unpaid_limit = None;
-    if !is_unpaid(hold) || hold.terms.deposit.is_some() || turn.get(&BANK, &0) == Some(BankMode::None) {
+    let can_transfer = hold.terms.deposit.is_some() || hold.transfer_terms().is_some();
+    if !(can_transfer || is_unpaid(hold)) || turn.get(&BANK, &0) == Some(BankMode::None) {
         return;
+    }
+    if can_transfer {
+        let mut by_transfer = hold.clone();
+        deposit::defer(turn, &mut by_transfer, now);
+        if check(turn, &by_transfer, 0, now).is_err() {
+            deposit::withdraw_transfer(hold);
+        }
     }
     // A guarantee has the card that the hotel's limit would ask for.
     let is_guarantee = hold.due_now() == 0 && hold.needs_card();
