@@ -40,6 +40,8 @@ struct ChooseRoomsPage<'a> {
     back_href: String,
     /// The key of a message.
     notice: Option<&'static str>,
+    /// Why the hotel has no rooms for the party, however it is divided.
+    reason: Option<String>,
     nights: u32,
     search: &'a SearchForm,
     places: &'a [usize],
@@ -90,7 +92,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         search.is_valid() && combination::is_searched(search.guests.into(), search.rooms.into());
     let Some(stay) = search.stay.filter(|_| is_possible) else { return Ok(context.redirect(&back_href)) };
     // The hotel's page explains a code or dates that are not accepted.
-    let hotel::Found { offers, notice: refusal, .. } = hotel::offers(&context, id, stay, &search).await?;
+    let hotel::Found { offers, notice: refusal, unavailable } =
+        hotel::offers(&context, id, stay, &search).await?;
     match refusal {
         Some(_) if offers.is_empty() => return Ok(context.redirect(&back_href)),
         Some(_) => search.promo_code.clear(),
@@ -132,6 +135,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         hotel_id: id.to_string(),
         back_href,
         notice,
+        reason: unavailable.filter(|_| quote.is_none()).map(|(_, why)| wording::for_guests(locale, &why)),
         nights: stay.length(),
         search: &search,
         places: &places,

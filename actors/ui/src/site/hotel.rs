@@ -131,7 +131,7 @@ pub(super) struct Found {
     /// Why the search was refused, or its code is left out.
     pub notice: Option<String>,
     /// The request that has no offers, and the reason.
-    unavailable: Option<(GetOffers, Unavailable)>,
+    pub unavailable: Option<(GetOffers, Unavailable)>,
 }
 
 #[handler]

@@ -3,7 +3,7 @@
 
 use contracts::reservations::{
     BookedPart, GetOffers, InvalidField, Offer, PARTS_MAX, PartyError, Quote, Refusal, Reservation,
-    RoomChoice, Stay, check_children, check_party,
+    RoomChoice, Stay, Unavailable, check_children, check_party,
 };
 use domain::party::{CHILD_AGE_MAX, RoomParty};
 use domain::{StayDates, combination};
@@ -13,6 +13,9 @@ use super::sale::{Own, Sale, Shop};
 use crate::booking::change::kept_nights;
 use crate::booking::sale::hold::rooms_needed;
 use crate::inventory::room_nights;
+
+/// The offer for one choice of rooms, or the reason why it has none.
+type OfRoom = Result<Offer, Unavailable>;
 
 /// The cheapest combination of rooms. `None` unless it is cheaper than `equal`, the best total for identical
 /// rooms.
@@ -25,7 +28,7 @@ pub(super) fn cheapest(
 ) -> Option<Offer> {
     let offer = |index: usize, party: &RoomParty| {
         let guests = party.adults + party.children.len() as u32;
-        let offers = sale.offers_of(&sale.stock[index], guests, &party.children, 1).ok()?;
+        let offers = sale.offers_of(&sale.stock[index], None, guests, &party.children, 1).ok()?;
         offers.into_iter().min_by_key(|offer| offer.quote.total)
     };
     let room_types: Vec<_> = sale
@@ -50,18 +53,17 @@ pub(super) fn cheapest(
     if !combination::is_offered(&cheapest, equal, added_taxes, hotel.currency) {
         return None;
     }
-    let offers = cheapest.rooms.iter().map(|(index, party)| offer(*index, party)).collect::<Option<_>>()?;
-    together(sale.shop, offers, Quote::combine).ok()?
+    let offers = cheapest.rooms.iter().map(|(index, party)| offer(*index, party).ok_or(Unavailable::NoPrice));
+    together(sale.shop, offers.collect(), Quote::combine).ok()?.ok()?.pop()
 }
 
-/// `None` if one of the rooms is not available.
-pub(super) fn chosen(shop: &Shop<'_>, choices: &[RoomChoice]) -> Result<Option<Offer>, Refusal> {
+/// The single offer for exactly these rooms.
+pub(super) fn chosen(shop: &Shop<'_>, choices: &[RoomChoice]) -> Result<Found, Refusal> {
     if choices.len() > PARTS_MAX {
         return Err(Refusal::Invalid(InvalidField::TooManyParts { max: PARTS_MAX as u32 }));
     }
-    let offers =
-        choices.iter().map(|choice| offer_of(shop, choice, None)).collect::<Result<Option<Vec<_>>, _>>()?;
-    offers.map_or(Ok(None), |offers| together(shop, offers, Quote::combine))
+    let offers = choices.iter().map(|choice| offer_of(shop, choice, None)).collect::<Result<_, _>>()?;
+    together(shop, offers, Quote::combine)
 }
 
 /// The offers for changing one room of a reservation, or the single offer for changing all its rooms.
@@ -73,7 +75,7 @@ pub(super) fn for_change(
     let stay = request.changed_room.and_then(|number| reservation.stay(number));
     let mut found = match stay.and_then(|stay| reservation.part(stay.part_number)) {
         Some(booked_part) => for_one_room(shop, request, reservation, booked_part)?,
-        None => Ok(for_all_rooms(shop, request, reservation)?.into_iter().collect()),
+        None => for_all_rooms(shop, request, reservation)?,
     };
     for Offer { quote, .. } in found.iter_mut().flatten() {
         quote.nights_over = kept_nights::count_over(reservation, quote.stay, shop.today);
@@ -117,11 +119,7 @@ fn for_one_room(
 }
 
 /// The same rooms and guests on new dates. Each room gets its [`shifted_dates`].
-fn for_all_rooms(
-    shop: &Shop<'_>,
-    request: &GetOffers,
-    reservation: &Reservation,
-) -> Result<Option<Offer>, Refusal> {
+fn for_all_rooms(shop: &Shop<'_>, request: &GetOffers, reservation: &Reservation) -> Result<Found, Refusal> {
     let booked = reservation.as_quote();
     if (request.guests, request.rooms, super::children(request, Some(&booked)))
         != (booked.guests, booked.rooms, booked.children)
@@ -137,17 +135,13 @@ fn for_all_rooms(
         let stay = if has_ended { kept.stay } else { shifted_dates(kept.stay, booked.stay, request.stay)? };
         if has_ended || (stay == kept.stay && !has_new_code) {
             let room_type = shop.hotel.room_types.iter().find(|room_type| room_type.id == kept.room_type);
-            return Ok(room_type.map(|room_type| Offer {
-                sleeps: room_type.sleeps,
-                rooms_left: kept.rooms,
-                quote: kept,
-            }));
+            let sleeps = room_type.map(|room_type| room_type.sleeps).ok_or(Unavailable::NoPrice);
+            return Ok(sleeps.map(|sleeps| Offer { sleeps, rooms_left: kept.rooms, quote: kept }));
         }
         let own = Own::new(shop, reservation, booked_part);
         offer_of(shop, &RoomChoice { stay, ..RoomChoice::from(&kept) }, Some(&own))
     };
-    let offers = reservation.parts.iter().map(offer).collect::<Result<Option<Vec<_>>, _>>()?;
-    offers.map_or(Ok(None), |offers| together(shop, offers, Quote::of_parts))
+    together(shop, reservation.parts.iter().map(offer).collect::<Result<_, _>>()?, Quote::of_parts)
 }
 
 /// A room's dates when its reservation's dates change from `old` to `new`. A date that the room shares with
@@ -166,14 +160,19 @@ fn shifted_dates(room: StayDates, old: StayDates, new: StayDates) -> Result<Stay
     StayDates::new(check_in, check_out).map_err(|_| Refusal::Invalid(InvalidField::ChooseRoom))
 }
 
-fn offer_of(shop: &Shop<'_>, choice: &RoomChoice, own: Option<&Own<'_>>) -> Result<Option<Offer>, Refusal> {
+fn offer_of(shop: &Shop<'_>, choice: &RoomChoice, own: Option<&Own<'_>>) -> Result<OfRoom, Refusal> {
     check_room(choice.guests, &choice.children, choice.rooms)?;
     let mut children = choice.children.clone();
     children.sort_unstable();
     let sale = Sale::new(shop, choice.stay, own)?;
     let stock = sale.stock.iter().find(|stock| stock.room_type.id == choice.room_type);
-    let offers = stock.and_then(|stock| sale.offers_of(stock, choice.guests, &children, choice.rooms).ok());
-    Ok(offers.into_iter().flatten().find(|offer| offer.quote.rate_plan == choice.rate_plan))
+    let Some(stock) = stock else { return Ok(Err(Unavailable::NoPrice)) };
+    // The reasons of a search are about all rooms of the hotel, and others may be larger or free.
+    Ok(match sale.offers_of(stock, Some(choice.rate_plan), choice.guests, &children, choice.rooms) {
+        Err(Unavailable::TooManyGuests { sleeps }) => Err(Unavailable::RoomTooSmall { sleeps }),
+        Err(Unavailable::SoldOut) => Err(Unavailable::TooFewRooms),
+        offers => offers.map(|mut offers| offers.remove(0)),
+    })
 }
 
 /// Validates a room's party. Unlike a whole booking, a single room may contain only children.
@@ -184,12 +183,18 @@ fn check_room(guests: u32, children: &[u8], rooms: u32) -> Result<(), Refusal> {
     checked.map_err(|error| Refusal::Invalid(error.into()))
 }
 
-/// Combines offers into one. `None` if there are not enough rooms for all of them, unless sold-out rooms are wanted.
+/// Combines the offers of rooms into one, if there are enough rooms for all of them or sold-out rooms are wanted. Of several reasons, the
+/// hardest to overcome counts.
 fn together(
     shop: &Shop<'_>,
-    offers: Vec<Offer>,
+    rooms: Vec<OfRoom>,
     combine: fn(Vec<Quote>) -> Result<Quote, InvalidField>,
-) -> Result<Option<Offer>, Refusal> {
+) -> Result<Found, Refusal> {
+    let reasons = rooms.iter().filter_map(|room| room.as_ref().err().copied());
+    if let Some(reason) = reasons.min_by_key(|reason| reason.nearness()) {
+        return Ok(Err(reason));
+    }
+    let offers: Vec<_> = rooms.into_iter().flatten().collect();
     let (sleeps, left): (Vec<_>, Vec<_>) =
         offers.iter().map(|offer| (offer.sleeps, offer.rooms_left)).unzip();
     let quote = combine(offers.into_iter().map(|offer| offer.quote).collect()).map_err(Refusal::Invalid)?;
@@ -203,9 +208,6 @@ fn together(
                 .all(|night| rooms_needed(&quote, part.room_type, night) <= *left)
     };
     let is_available = shop.includes_sold_out || quote.parts().iter().zip(&left).all(has_rooms);
-    Ok(is_available.then(|| Offer {
-        quote,
-        sleeps: sleeps[0],
-        rooms_left: left.into_iter().min().unwrap_or(0),
-    }))
+    let offer = Offer { quote, sleeps: sleeps[0], rooms_left: left.into_iter().min().unwrap_or(0) };
+    Ok(if is_available { Ok(vec![offer]) } else { Err(Unavailable::TooFewRooms) })
 }

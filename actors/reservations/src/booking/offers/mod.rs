@@ -46,7 +46,7 @@ pub(crate) fn get_offers(
         reservation.map(|reservation| split::for_change(reservation, request.changed_room)).transpose()?;
     let found = match &reservation {
         None if request.chosen_rooms.is_empty() => for_new_booking(&shop, request)?,
-        None => Ok(different_rooms::chosen(&shop, &request.chosen_rooms)?.into_iter().collect()),
+        None => different_rooms::chosen(&shop, &request.chosen_rooms)?,
         Some(reservation) if reservation.parts.len() == 1 => for_change(&shop, request, reservation)?,
         Some(reservation) => different_rooms::for_change(&shop, request, reservation)?,
     };

@@ -1,12 +1,12 @@
 //! The reasons why a room type or a rate plan has no offer.
 
 use contracts::reservations::{Refusal, RoomNights, Status, Unavailable, is_visitor};
-use domain::{RatePlanId, ReservationId, StayDates};
+use domain::{Date, Obstacle, PriceRules, RatePlanId, ReservationId, StayDates};
 use group::View;
 use protocol::Principal;
 
 use crate::booking::indexes::BY_OWNER;
-use crate::inventory::calendar::Calendar;
+use crate::inventory::calendar::{self, Calendar};
 use crate::inventory::room_nights;
 use crate::records::{RESERVATIONS, short_hash};
 
@@ -36,6 +36,16 @@ pub(super) fn of_calendar(calendar: &Calendar, plan: RatePlanId, stay: StayDates
         Refusal::Restricted { restriction } => Unavailable::Restricted(restriction),
         _ => Unavailable::NoPrice,
     })
+}
+
+/// The reason behind an obstacle of a rate plan's own rules.
+pub(super) fn of_rules(obstacle: Obstacle, rules: &PriceRules, stay: StayDates, today: Date) -> Unavailable {
+    let first = today.plus_days(rules.advance_days_min.into());
+    match (obstacle, rules.advance_days_max.map(|days| today.plus_days(days.into()))) {
+        (Obstacle::Window, Some(last)) if stay.check_in() > last => Unavailable::MaxAdvance { last },
+        (Obstacle::Window, _) => Unavailable::MinAdvance { first },
+        _ => Unavailable::Restricted(calendar::restriction(obstacle, stay, rules.on(stay.check_in()))),
+    }
 }
 
 /// The caller's holds with their rooms. A partner has none, because its holds are those of other guests.

@@ -24,7 +24,7 @@ use crate::booking::quotes;
 use crate::booking::sale::deposit;
 use crate::frame::zone;
 use crate::inventory::booking_window::BookingWindow;
-use crate::inventory::calendar::{self, Calendar};
+use crate::inventory::calendar::Calendar;
 use crate::inventory::room_nights;
 
 /// The context shared by all offers of a request.
@@ -170,21 +170,23 @@ impl<'a> Sale<'a> {
 
     /// By room type and rate plan, in the hotel's order.
     pub fn offers(&self, guests: u32, children: &[u8], rooms: u32) -> Result<Vec<Offer>, Unavailable> {
-        let by_type = self.stock.iter().map(|stock| self.offers_of(stock, guests, children, rooms));
+        let by_type = self.stock.iter().map(|stock| self.offers_of(stock, None, guests, children, rooms));
         Ok(reasons::offers_or_nearest(by_type)?.into_iter().flatten().collect())
     }
 
     /// The error of [`Self::offers`]. It prices no more room types than it needs to.
     pub fn obstacle(&self, guests: u32, children: &[u8], rooms: u32) -> Option<Unavailable> {
-        let reasons = self.stock.iter().map(|stock| self.offers_of(stock, guests, children, rooms).err());
+        let reasons =
+            self.stock.iter().map(|stock| self.offers_of(stock, None, guests, children, rooms).err());
         let reasons: Vec<_> = reasons.collect::<Option<_>>()?;
         reasons::offers_or_nearest::<Offer>(reasons.into_iter().map(Err)).err()
     }
 
-    /// The offers of one room type, without chosen extras.
+    /// The offers of one room type, without chosen extras: at all its rate plans, or `only` at one.
     pub fn offers_of(
         &self,
         stock: &Stock<'_>,
+        only: Option<RatePlanId>,
         guests: u32,
         children: &[u8],
         rooms: u32,
@@ -210,10 +212,11 @@ impl<'a> Sale<'a> {
         let people = quotes::occupancy(self.stay, guests, children);
         let offer = |plan: &RatePlan| {
             self.check(stock, plan, rooms)?;
-            let quote = self.quote(stock, plan, &wanted, people).and_then(|quote| self.as_change(quote));
-            Ok(Offer { quote: quote.ok_or(Unavailable::NoPrice)?, sleeps: room_type.sleeps, rooms_left })
+            let quote = self.quote(stock, plan, &wanted, people).ok_or(Unavailable::NoPrice)?;
+            Ok(Offer { quote: self.as_change(quote)?, sleeps: room_type.sleeps, rooms_left })
         };
-        let by_plan: Vec<_> = room_type.rate_plans.iter().map(offer).collect();
+        let plans = room_type.rate_plans.iter().filter(|plan| only.is_none_or(|only| only == plan.id));
+        let by_plan: Vec<_> = plans.map(offer).collect();
         // If one rate plan lacks nothing but rooms, meeting the restrictions of another would not help.
         if by_plan.contains(&Err(Unavailable::TooFewRooms)) {
             return Err(Unavailable::TooFewRooms);
@@ -245,9 +248,7 @@ impl<'a> Sale<'a> {
                 })
             };
             let of_rules = plan.rules.obstacles(stay, today).filter(|obstacle| !is_waived(*obstacle));
-            let restriction =
-                |obstacle| calendar::restriction(obstacle, stay, plan.rules.on(stay.check_in()));
-            obstacles.extend(of_rules.map(restriction).map(Unavailable::Restricted));
+            obstacles.extend(of_rules.map(|obstacle| reasons::of_rules(obstacle, &plan.rules, stay, today)));
         }
         // Rooms of other types can make up for too few of this one, so its restrictions still matter.
         let shortage = self.shortage(stock, rooms);
@@ -316,27 +317,28 @@ impl<'a> Sale<'a> {
 
     /// Applies the terms and nights that a change keeps. A quote for a new booking gets its compulsory
     /// charges instead.
-    fn as_change(&self, mut quote: Quote) -> Option<Quote> {
+    fn as_change(&self, mut quote: Quote) -> Result<Quote, Unavailable> {
         if let Some(pick_up) = &self.shop.pick_up {
             pick_up.mark(&mut quote);
         }
         let Some(Own { booked, by_guest, .. }) = self.own else {
-            return Some(compulsory_charges::add_to_new(quote, self.shop.hotel));
+            return Ok(compulsory_charges::add_to_new(quote, self.shop.hotel));
         };
         quote.part_number = booked.parts[0].number;
-        terms::keep_terms(&mut quote, booked, !by_guest, self.shop.now).ok()?;
+        terms::keep_terms(&mut quote, booked, !by_guest, self.shop.now)
+            .map_err(|_| Unavailable::TermsAreFixed)?;
         if booked.was_confirmed() && booked.currency == quote.currency {
             // If no night remains, only the booked rate plan is offered.
             let is_last = |night: &Night| night.rate_plan == quote.rate_plan;
             if u32::from(self.nights_over) == self.stay.length()
                 && !booked.nights_on(self.stay.check_out().plus_days(-1)).any(is_last)
             {
-                return None;
+                return Err(Unavailable::NoPrice);
             }
             kept_nights::keep(&mut quote, booked, self.nights_over, self.shop.hotel);
             terms::keep_fee(&mut quote, booked, &booked.quote_of(&booked.parts[0]), !by_guest, self.shop.now);
         }
-        Some(quote)
+        Ok(quote)
     }
 }
 

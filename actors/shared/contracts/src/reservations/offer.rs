@@ -303,6 +303,6 @@ pub struct Offers {
     /// In the hotel's order of room types and rate plans; empty if nothing fits or is available. If a mix of
     /// rooms is cheaper than every offer of identical rooms, it comes last: see [`domain::combination`].
     pub offers: Vec<Offer>,
-    /// Why there are none. Chosen rooms, and a change of all of several different rooms, have no reason.
+    /// Why there are none.
     pub unavailable: Option<super::Unavailable>,
 }

@@ -23,15 +23,26 @@ pub enum Unavailable {
     Closed { night: Date },
     #[refusal("unavailable-sold-out")]
     SoldOut,
-    /// Some rooms are free, but fewer than were requested.
+    /// Some rooms are free, but fewer than were requested, or not the chosen ones.
     #[refusal("unavailable-few-rooms")]
     TooFewRooms,
-    /// An arrival outside the advance-purchase window counts as closed to arrival.
     #[refusal(value)]
     Restricted(Restriction),
     /// The caller is a visitor, and holds the rooms that are missing.
     #[refusal("unavailable-own-hold")]
     OwnHold { reservation: ReservationId },
+    /// The advance-purchase window begins with an arrival on `first`.
+    #[refusal("unavailable-min-advance", date = first)]
+    MinAdvance { first: Date },
+    /// The advance-purchase window ends with an arrival on `last`.
+    #[refusal("unavailable-max-advance", date = last)]
+    MaxAdvance { last: Date },
+    /// See [`Refusal::TermsAreFixed`](super::Refusal::TermsAreFixed).
+    #[refusal("refused-fixed-terms")]
+    TermsAreFixed,
+    /// A chosen room is too small for its guests.
+    #[refusal("unavailable-room-too-small", sleeps)]
+    RoomTooSmall { sleeps: u8 },
 }
 
 impl Unavailable {
@@ -39,16 +50,19 @@ impl Unavailable {
     /// stay is the more useful one. Of minimum stays of 3 and 7 nights, it is the shorter.
     pub const fn nearness(self) -> (u8, i32) {
         match self {
-            Self::TooManyGuests { sleeps } => (0, sleeps as i32),
+            Self::TooManyGuests { sleeps } | Self::RoomTooSmall { sleeps } => (0, sleeps as i32),
             Self::NoPrice => (1, 0),
             Self::Closed { night } => (2, night.0),
             Self::SoldOut => (3, 0),
             Self::TooFewRooms => (4, 0),
-            Self::Restricted(Restriction::ClosedToArrival { .. }) => (5, 0),
-            Self::Restricted(Restriction::ClosedToDeparture { .. }) => (6, 0),
-            Self::Restricted(Restriction::MaxStay { nights, .. }) => (7, nights as i32),
-            Self::Restricted(Restriction::MinStay { nights, .. }) => (8, -(nights as i32)),
-            Self::OwnHold { .. } => (9, 0),
+            Self::TermsAreFixed => (5, 0),
+            Self::MaxAdvance { last } => (6, last.0),
+            Self::MinAdvance { first } => (7, -first.0),
+            Self::Restricted(Restriction::ClosedToArrival { .. }) => (8, 0),
+            Self::Restricted(Restriction::ClosedToDeparture { .. }) => (9, 0),
+            Self::Restricted(Restriction::MaxStay { nights, .. }) => (10, nights as i32),
+            Self::Restricted(Restriction::MinStay { nights, .. }) => (11, -(nights as i32)),
+            Self::OwnHold { .. } => (12, 0),
         }
     }
 
