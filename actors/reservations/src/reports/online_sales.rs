@@ -2,13 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use contracts::reservations::{CALENDAR_NIGHTS_MAX, GetOffers, OnlineSales, Unsold};
+use contracts::reservations::{CALENDAR_NIGHTS_MAX, OnlineSales, TriedStay, Unavailable};
 use domain::{Date, DayRestrictions, Hotel, RatePlan, ReservationId, StayDates};
 use group::View;
-use protocol::Principal;
 
 use crate::booking::indexes::UNPAID;
-use crate::booking::offers::get_offers;
+use crate::booking::offers;
 use crate::frame::{clock, zone};
 use crate::inventory::calendar::Calendar;
 use crate::records::SETTINGS;
@@ -20,36 +19,39 @@ pub(super) fn of_hotel(view: &View<'_>, hotel: &Hotel) -> OnlineSales {
     let settings = view.get(&SETTINGS, &0).unwrap_or_default();
     let today = zone::today(&zone::named(&hotel.time_zone), clock::now_in(view, hotel.id));
     let last = today.plus_days(settings.horizon_days.min(CALENDAR_NIGHTS_MAX.unsigned_abs()) as i32);
-    // Most room types suggest the same stay, so its offers are kept.
-    let mut offers_by_stay = BTreeMap::new();
+    // Most room types suggest the same stay, so its reasons are kept.
+    let mut unsold_by_stay = BTreeMap::new();
     let mut nights_with_room = BTreeSet::<Date>::new();
     let mut room_types = Vec::new();
     for room_type in hotel.room_types.iter().filter(|one| hotel.active && one.active) {
-        let calendar = &Calendar::in_view(view, room_type.id, today, last);
         let (private, public): (Vec<_>, Vec<_>) =
             room_type.rate_plans.iter().filter(|plan| plan.active).partition(|plan| plan.is_private);
+        if public.is_empty() && !private.is_empty() {
+            continue;
+        }
+        let calendar = &Calendar::in_view(view, room_type.id, today, last);
         let is_open = |night| public.iter().any(|plan| !calendar.restrictions(Some(plan.id), night).closed);
         let open = || (today.0..last.0).map(Date).filter(|night| is_open(*night));
         let free: BTreeSet<_> =
             open().filter(|night| calendar.free(*night, room_type.inventory()) > 0).collect();
         let from =
             |arrival| public.iter().find_map(|plan| shortest_stay(calendar, &free, plan, arrival, today));
-        let stays: Vec<_> = free.iter().copied().filter_map(from).take(STAYS_PRICED_MAX).collect();
-        let offered = stays.iter().find(|stay| {
-            let ask = || get_offers(view, &Principal::anonymous(), &GetOffers::new(hotel.id, **stay, 1, 1));
-            let reply = offers_by_stay.entry((stay.check_in(), stay.check_out())).or_insert_with(ask);
-            reply.iter().flat_map(|reply| &reply.offers).any(|offer| offer.quote.room_type == room_type.id)
-        });
-        let arrival = match offered {
-            Some(stay) => Ok(stay.check_in()),
-            None if public.is_empty() && !private.is_empty() => Err(Unsold::OnlyPrivateRates),
-            None if public.is_empty() || !stays.is_empty() => Err(Unsold::NoPrice),
-            None if open().next().is_none() => Err(Unsold::Closed),
-            None if free.is_empty() => Err(Unsold::NoFreeRoom),
-            None => Err(Unsold::Restricted),
+        // Without a suggestion, the night that lacks the least has the reason.
+        let night = free.first().copied().or_else(|| open().next()).unwrap_or(today);
+        let stays = free.iter().copied().filter_map(from).take(STAYS_PRICED_MAX);
+        let try_stay = |stay: StayDates| {
+            let ask = || offers::unsold(view, hotel, stay);
+            let unsold =
+                unsold_by_stay.entry((stay.check_in(), stay.check_out())).or_insert_with(ask).as_ref();
+            let unavailable =
+                unsold.map_or(Some(Unavailable::NoPrice), |why| why.get(&room_type.id).copied());
+            TriedStay { stay, unavailable }
         };
-        room_types.push((room_type.id, arrival));
-        nights_with_room.extend(free);
+        let mut tried = stays.chain(StayDates::new(night, night.plus_days(1))).map(try_stay).peekable();
+        let first = tried.peek().copied();
+        let best = tried.find(|tried| tried.unavailable.is_none()).or(first);
+        room_types.extend(best.map(|best| (room_type.id, best)));
+        nights_with_room.extend(&free);
     }
     let unguaranteed_rooms_max = settings.unguaranteed_rooms_max(hotel);
     let mut nights_at_limit = unguaranteed_rooms_max.map_or_default(|max| nights_at(view, hotel, today, max));

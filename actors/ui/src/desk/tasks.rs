@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use contracts::channels::{ConnectionState, GetConnection};
 use contracts::payments::{FindingDetails, GetHotelBank, ListHotelFindings};
-use contracts::reservations::{AuditTask, Day, NightAudit, Nights, Overbooking, Unsold};
+use contracts::reservations::{AuditTask, Day, NightAudit, Nights, Overbooking};
 use contracts::{HotelRole, scope};
 use domain::{Date, HotelId, RoomTypeId};
 use group::{Call, Client, Failure};
@@ -94,7 +94,7 @@ impl OtherTasks {
             + usize::from(audit.loss.is_some())
             + usize::from(audit.untaxed_from.is_some())
             + audit.missing_doors.len()
-            + unsold(audit).count()
+            + audit.online_sales.room_types.iter().filter(|(_, tried)| tried.unavailable.is_some()).count()
             + usize::from(!audit.online_sales.nights_at_limit.is_empty())
             + usize::from(!audit.surge.is_empty())
             + usize::from(self.has_failing_stripe)
@@ -172,8 +172,10 @@ pub(super) async fn view(lists: &Lists<'_>, day: &Day, others: OtherTasks) -> Re
         })
     });
     let locale = context.locale;
-    let unsold = unsold(audit)
-        .map(|(id, why)| SalesObstacle::unsold(locale, &desk.hotel, desk.room_type_name(id), why));
+    let on_sale = audit.online_sales.room_types.iter();
+    let unsold = on_sale.filter_map(|&(id, tried)| {
+        SalesObstacle::unsold(locale, &desk.hotel, desk.room_type_name(id), tried)
+    });
     let nights = &audit.online_sales.nights_at_limit;
     let at_limit = nights.first().map(|first| {
         let text =
@@ -196,12 +198,6 @@ pub(super) async fn view(lists: &Lists<'_>, day: &Day, others: OtherTasks) -> Re
         lists: of_kinds.filter(|list| list.count > 0).collect(),
         others,
     })
-}
-
-/// The room types that guests cannot book, although they are meant to.
-fn unsold(audit: &NightAudit) -> impl Iterator<Item = (RoomTypeId, Unsold)> {
-    let unsold = audit.online_sales.room_types.iter().filter_map(|(id, arrival)| Some((*id, arrival.err()?)));
-    unsold.filter(|(_, why)| *why != Unsold::OnlyPrivateRates)
 }
 
 /// Consecutive nights that lack the same rooms are one task.

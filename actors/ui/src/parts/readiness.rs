@@ -6,8 +6,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::payments::GetHotelBank;
-use contracts::reservations::{Deposit, GetNightAudit, OnlineSales, Unsold};
-use domain::{Hotel, RatePlan, WayToPay};
+use contracts::reservations::{Deposit, GetNightAudit, OnlineSales, TriedStay, Unavailable};
+use domain::{Hotel, RatePlan, RoomType, WayToPay};
 use group::Call;
 use serde::Serialize;
 
@@ -60,18 +60,18 @@ impl SalesObstacle {
         Self { text, remedy, href: href.to_owned(), needs_administrator: href.starts_with("/operate") }
     }
 
-    /// Why guests find no stay in the room type with this name.
-    pub fn unsold(locale: Locale, hotel: &Hotel, name: &str, why: Unsold) -> Self {
-        let plans = ("settings-rate-plans", "hotel/rate-plans");
-        let calendar = ("desk-rates", "rates");
-        let (key, (remedy, page)) = match why {
-            Unsold::NoPrice => ("setup-check-no-price", plans),
-            Unsold::OnlyPrivateRates => ("setup-check-private", plans),
-            Unsold::Closed => ("setup-check-closed", calendar),
-            Unsold::NoFreeRoom => ("setup-check-no-free-room", calendar),
-            Unsold::Restricted => ("setup-check-restricted", calendar),
+    /// Why guests find no stay in the room type with this name, unless they are offered the one that was tried.
+    pub fn unsold(locale: Locale, hotel: &Hotel, name: &str, tried: TriedStay) -> Option<Self> {
+        let why = tried.unavailable?;
+        let (remedy, page) = match why {
+            Unavailable::Closed { .. } | Unavailable::SoldOut | Unavailable::Restricted(_) => {
+                ("desk-rates", "rates")
+            }
+            _ => ("settings-rate-plans", "hotel/rate-plans"),
         };
-        Self::new(text!(locale, key, name = name), remedy, &format!("/desk/{}/{page}", hotel.id))
+        let (date, reason) = (format::day(locale, tried.stay.check_in()), wording::for_staff(locale, &why));
+        let text = text!(locale, "setup-check-unsold", name = name, date = date, reason = reason);
+        Some(Self::new(text, remedy, &format!("/desk/{}/{page}", hotel.id)))
     }
 
     /// The limit of rooms without a card, after `text`, with its effect on further guests.
@@ -165,15 +165,19 @@ impl Readiness {
 
     fn add_sales(&mut self, context: &PageContext, hotel: &Hotel, sales: &OnlineSales) {
         let locale = context.locale;
-        let sells_any = sales.room_types.iter().any(|(_, arrival)| arrival.is_ok());
+        let sells_any = sales.room_types.iter().any(|(_, tried)| tried.unavailable.is_none());
         let verdict = if sells_any { Verdict::SomeRoomsUnsold } else { Verdict::NotReady };
-        for (id, arrival) in &sales.room_types {
-            let name = hotel.room_types.iter().find(|one| one.id == *id).map_or("", |one| &one.name);
-            let unsold = |why| SalesObstacle::unsold(locale, hotel, name, why);
-            match arrival.map(|date| format::day(locale, date)) {
-                Ok(date) => self.passed.push(text!(locale, "setup-check-night", name = name, date = date)),
-                Err(why @ Unsold::OnlyPrivateRates) => self.notes.push(unsold(why)),
-                Err(why) => self.add(verdict, unsold(why)),
+        for RoomType { id, name, .. } in hotel.room_types.iter().filter(|one| hotel.active && one.active) {
+            let Some(&(_, tried)) = sales.room_types.iter().find(|(one, _)| one == id) else {
+                let text = text!(locale, "setup-check-private", name = name);
+                let href = format!("/desk/{}/hotel/rate-plans", hotel.id);
+                self.notes.push(SalesObstacle::new(text, "settings-rate-plans", &href));
+                continue;
+            };
+            let date = format::day(locale, tried.stay.check_in());
+            match SalesObstacle::unsold(locale, hotel, name, tried) {
+                Some(obstacle) => self.add(verdict, obstacle),
+                None => self.passed.push(text!(locale, "setup-check-night", name = name, date = date)),
             }
         }
         let has_bank = context.site.has_bank();

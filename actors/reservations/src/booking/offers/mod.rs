@@ -11,15 +11,17 @@ mod reasons;
 pub(crate) mod rooming_list;
 mod sale;
 
+use std::collections::BTreeMap;
+
 use contracts::reservations::{
     GetOffers, Offer, Offers, Quote, Refusal, Reservation, Unavailable, check_children, check_party,
     kept_children,
 };
-use domain::Hotel;
+use domain::{Hotel, RoomTypeId, StayDates};
 use group::View;
 use protocol::Principal;
 
-use self::sale::{Own, Sale, Shop};
+use self::sale::{Own, Sale, Shop, Stock};
 use crate::booking::compulsory_charges;
 use crate::folio::split;
 use crate::frame::{access, clock, zone};
@@ -68,6 +70,19 @@ pub(crate) fn get_offers(
     }
     shop.company.limit(&mut offers)?;
     Ok(Offers { time_zone: hotel.time_zone.clone(), offers, unavailable })
+}
+
+/// The room types in which a visitor is offered no room for one guest, each with its reason. `None` if the dates are refused.
+pub(crate) fn unsold(
+    view: &View<'_>,
+    hotel: &Hotel,
+    stay: StayDates,
+) -> Option<BTreeMap<RoomTypeId, Unavailable>> {
+    let (visitor, request) = (Principal::anonymous(), GetOffers::new(hotel.id, stay, 1, 1));
+    let shop = shop(view, &visitor, hotel, &request, None).ok()?;
+    let sale = Sale::new(&shop, stay, None).ok()?;
+    let why = |stock: &Stock<'_>| Some((stock.room_type.id, sale.offers_of(stock, None, 1, &[], 1).err()?));
+    Some(sale.stock.iter().filter_map(why).collect())
 }
 
 /// Checks a request, and returns the context of its offers. `reservation` is the one being changed.
