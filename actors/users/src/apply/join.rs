@@ -21,7 +21,7 @@ fn join(turn: &mut Turn<'_>, request: JoinStaff) -> Result<Account, Refusal> {
     let account = match (stored, request.account) {
         (Some((_, AccountRecord { verified: true, .. })), Some(_)) => return Err(Refusal::AddressTaken),
         (Some((_, AccountRecord { verified: true, email, mut roles, .. })), None) => {
-            roles.hotels.insert(hotel, role);
+            super::staff::take_role(&mut roles, hotel, role)?;
             set_roles(turn, by_colleague, SetRoles { email, roles, kept_hotels: Vec::new(), expect: None })?
         }
         (_, None) => return Err(Refusal::Unverified),

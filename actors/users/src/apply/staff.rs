@@ -4,9 +4,9 @@
 use contracts::events::{LoggedRole, SecurityKind};
 use contracts::users::{
     AcceptInvitations, INVITATION_DAYS, INVITATIONS_MAX, Invitation, InviteStaff, Refusal, RemoveStaff,
-    RevokeInvitation, SetRoles, SetStaffRole, WithdrawInvitations, check_email,
+    RevokeInvitation, Roles, SetRoles, SetStaffRole, WithdrawInvitations, check_email,
 };
-use contracts::{scope, staff_may};
+use contracts::{HotelRole, scope, staff_may};
 use domain::{HotelId, UserId};
 
 use super::account::roles_changed;
@@ -124,13 +124,19 @@ fn accept(turn: &mut Turn<'_>, request: &AcceptInvitations) -> Result<(), Refusa
         return Err(Refusal::NotInvited);
     }
     let mut roles = account.roles;
-    roles.hotels.extend(valid.map(|((_, hotel), invitation)| (*hotel, invitation.role)));
+    valid.try_for_each(|((_, hotel), invitation)| take_role(&mut roles, *hotel, invitation.role))?;
     // Any sign-in will do: the new roles end all sessions of the account.
     set_roles(turn, emit, SetRoles { email: account.email, roles, kept_hotels: Vec::new(), expect: None })?;
     for ((_, hotel), _) in &invitations {
         turn.remove(&INVITATIONS, &(key.clone(), *hotel));
     }
     Ok(())
+}
+
+/// Takes the role of an invitation. As in [`colleague`], a manager cannot give up their own.
+pub(super) fn take_role(roles: &mut Roles, hotel: HotelId, role: HotelRole) -> Result<(), Refusal> {
+    let was_manager = roles.hotels.insert(hotel, role) == Some(HotelRole::Manager);
+    if was_manager && role != HotelRole::Manager { Err(Refusal::OwnRole) } else { Ok(()) }
 }
 
 fn revoke(turn: &mut Turn<'_>, key: &(String, HotelId), invitation: &Invitation) {

@@ -169,7 +169,7 @@ impl StaffApi {
     /// Accept invitations
     ///
     /// For a user with a verified address: accepts all invitations to it. Ends the user's sessions, so that new access tokens have
-    /// the new role.
+    /// the new role. A manager cannot accept another role at that hotel: 409 `own-role`.
     #[oai(path = "/users/me/invitations/accept", method = "post", operation_id = "acceptInvitations")]
     async fn accept(
         &self,
