@@ -141,7 +141,11 @@ pub(super) fn json_of_members(members: &[&Member], draft: &Value, units: Units) 
         let shape = &member.shape;
         let draft = &draft[member.name];
         let is_required = member.presence == Presence::Required;
+        let has_default_items =
+            matches!(&member.presence, Presence::Optional(Value::Array(all)) if !all.is_empty());
         let is_absent = match shape {
+            // Boxes that begin with ticks and have none were cleared on purpose.
+            Shape::List { item, .. } if matches!(**item, Shape::Choice { .. }) && has_default_items => false,
             Shape::List { .. } => !is_required && draft.as_array().is_none_or(Vec::is_empty),
             Shape::Record { .. } => !is_required && is_untouched(shape, draft, units),
             _ => false,
