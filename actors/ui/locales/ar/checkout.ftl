@@ -56,6 +56,7 @@ pay-many-cards-end = لم يُخصم أي مبلغ. يُرجى التخلي عن
 pay-bad-card = لا يقبل البنك هذه البطاقة
 
 paying-title = جارٍ تنفيذ الدفع
+paying-received = استلمنا دفعتك البالغة { $amount }.
 paying-text = غرفتك محفوظة. ستتابع الصفحة تلقائيًا بعد لحظات.
 paying-again = التحقق مرة أخرى
 bank-title = أكّد الدفع لدى البنك

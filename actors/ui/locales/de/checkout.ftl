@@ -56,6 +56,7 @@ pay-many-cards-end = Es wurde nichts abgebucht. Bitte geben Sie dieses Zimmer fr
 pay-bad-card = Die Bank akzeptiert diese Karte nicht
 
 paying-title = Ihre Zahlung wird bearbeitet
+paying-received = Wir haben Ihre Zahlung von { $amount } erhalten.
 paying-text = Ihr Zimmer ist reserviert. Gleich geht es automatisch weiter.
 paying-again = Erneut prüfen
 bank-title = Zahlung bei Ihrer Bank bestätigen

@@ -58,6 +58,7 @@ pay-many-cards-end = Nothing was charged. Please release this room and choose it
 pay-bad-card = The bank does not accept this card
 
 paying-title = Processing your payment
+paying-received = We have received your payment of { $amount }.
 paying-text = We are holding your room. This page will continue automatically in a moment.
 paying-again = Check again
 bank-title = Confirm the payment at your bank

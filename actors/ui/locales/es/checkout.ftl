@@ -56,6 +56,7 @@ pay-many-cards-end = No se ha cobrado nada. Libere esta habitación y vuelva a e
 pay-bad-card = El banco no acepta esta tarjeta
 
 paying-title = Procesando su pago
+paying-received = Hemos recibido su pago de { $amount }.
 paying-text = Su habitación está apartada. La página continuará sola en un momento.
 paying-again = Comprobar de nuevo
 bank-title = Confirme el pago en su banco

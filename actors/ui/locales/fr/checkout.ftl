@@ -56,6 +56,7 @@ pay-many-cards-end = Rien n’a été débité. Libérez cette chambre et choisi
 pay-bad-card = La banque n’accepte pas cette carte
 
 paying-title = Paiement en cours
+paying-received = Nous avons bien reçu votre paiement de { $amount }.
 paying-text = Votre chambre vous est réservée. La page continue automatiquement dans un instant.
 paying-again = Vérifier à nouveau
 bank-title = Confirmez le paiement auprès de votre banque

@@ -52,6 +52,7 @@ pay-many-cards-wait = Non è stato addebitato nulla. Riprovi tra { minutes } o c
 pay-many-cards-end = Non è stato addebitato nulla. Liberi questa camera e la scelga di nuovo, oppure contatti l’hotel per prenotare.
 pay-bad-card = La banca non accetta questa carta
 paying-title = Pagamento in elaborazione
+paying-received = Abbiamo ricevuto il suo pagamento di { $amount }.
 paying-text = Le riserviamo la camera. La pagina proseguirà automaticamente tra un istante.
 paying-again = Ricontrolla
 bank-title = Confermi il pagamento presso la sua banca

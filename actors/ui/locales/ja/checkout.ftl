@@ -56,6 +56,7 @@ pay-many-cards-end = 請求は発生していません。この客室を取り�
 pay-bad-card = このカードはご利用いただけません
 
 paying-title = お支払いを処理しています
+paying-received = { $amount }のお支払いを受け付けました。
 paying-text = お部屋は確保しています。まもなく自動的に次へ進みます。
 paying-again = もう一度確認する
 bank-title = カード会社でお支払いを承認してください

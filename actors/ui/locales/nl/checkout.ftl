@@ -52,6 +52,7 @@ pay-many-cards-wait = Er is niets afgeschreven. Probeer het over { minutes } opn
 pay-many-cards-end = Er is niets afgeschreven. Geef deze kamer vrij en kies hem opnieuw, of neem contact op met het hotel om te boeken.
 pay-bad-card = De bank accepteert deze kaart niet
 paying-title = Uw betaling wordt verwerkt
+paying-received = We hebben uw betaling van { $amount } ontvangen.
 paying-text = We houden uw kamer vast. Deze pagina gaat zo automatisch verder.
 paying-again = Opnieuw controleren
 bank-title = Bevestig de betaling bij uw bank

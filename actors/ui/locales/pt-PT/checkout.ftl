@@ -56,6 +56,7 @@ pay-many-cards-end = Nada foi cobrado. Liberte este quarto e volte a escolhê-lo
 pay-bad-card = O banco não aceita este cartão
 
 paying-title = A processar o seu pagamento
+paying-received = Recebemos o seu pagamento de { $amount }.
 paying-text = Estamos a guardar o seu quarto. Esta página avança automaticamente dentro de momentos.
 paying-again = Verificar de novo
 bank-title = Confirme o pagamento no seu banco

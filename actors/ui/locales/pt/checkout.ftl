@@ -56,6 +56,7 @@ pay-many-cards-end = Nada foi cobrado. Libere este quarto e escolha-o de novo, o
 pay-bad-card = O banco não aceita este cartão
 
 paying-title = Processando seu pagamento
+paying-received = Recebemos seu pagamento de { $amount }.
 paying-text = Seu quarto está separado. A página continua sozinha em instantes.
 paying-again = Verificar novamente
 bank-title = Confirme o pagamento no seu banco

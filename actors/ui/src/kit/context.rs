@@ -136,6 +136,11 @@ impl PageContext {
         self.save_session();
     }
 
+    /// Gives the focus to the head of the next page, which reports the action by itself. A message would repeat it.
+    pub fn focus_head(&mut self) {
+        self.flash("", "");
+    }
+
     /// Renews the cached brand of the server if it is due. While `search` is unavailable, the last one stays.
     pub async fn renew_brand(&self) {
         if self.site.brand.begin_renewal(self.now) {

@@ -65,7 +65,10 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
             return Ok(expected::retry(&mut context, title, "cancel-refund-changed-text"));
         }
         return Ok(match context.attempt(&opened.call, cancel).await? {
-            Ok(_) => context.redirect(&href),
+            Ok(_) => {
+                context.focus_head();
+                context.redirect(&href)
+            }
             Err(refusal) => refused(&mut context, &href, &refusal),
         });
     }

@@ -77,6 +77,8 @@ pub(super) async fn send(
         Ok(reservation) => {
             if hold.terms.deposit.is_some() && reservation.terms.deposit.is_none() {
                 context.flash("failed", no_transfer);
+            } else if reservation.was_confirmed() {
+                context.focus_head();
             }
             Ok(reservation)
         }

@@ -2,13 +2,13 @@
 //! itself, with or without JavaScript.
 
 use contracts::payments::{GuestReturned, Payment, PaymentStatus};
-use contracts::reservations::{Awaited, GetReservation, is_web_url};
+use contracts::reservations::{Awaited, GetReservation, TimelineEvent, is_web_url};
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::lookup::OpenedBooking;
 use super::{card, confirm, hosted};
-use crate::kit::{Fields, PageContext, PageError, template, text};
+use crate::kit::{Fields, PageContext, PageError, format, template, text};
 
 /// How often the page reloads itself, in seconds.
 const RELOAD_SECS: u32 = 3;
@@ -68,7 +68,17 @@ pub(super) async fn paying(mut context: PageContext, fields: Fields) -> Result<R
         PaymentStatus::Failed => next_attempt(&opened, &payment),
         PaymentStatus::PartiallyRefunded | PaymentStatus::Refunded | PaymentStatus::Voided => booking,
         PaymentStatus::Succeeded if opened.hosted_at.is_some() => booking,
-        PaymentStatus::Succeeded => confirm::next_step(&reservation),
+        PaymentStatus::Succeeded => {
+            // The head of the booking's page reports only the payment that has confirmed it.
+            let is_later =
+                reservation.time_of(TimelineEvent::Confirmed).is_some_and(|at| at < payment.created_at);
+            let paid = payment.amount.filter(|paid| is_later && paid.amount > 0);
+            match paid.map(|paid| format::money(context.locale, paid)) {
+                Some(amount) => context.flash("", text!(context.locale, "paying-received", amount = amount)),
+                None => context.focus_head(),
+            }
+            confirm::next_step(&reservation)
+        }
         PaymentStatus::Processing => return wait(&mut context, &again, RELOAD_SECS, saves_card),
         PaymentStatus::RequiresAction => {
             let Some(url) = payment.redirect_url.filter(|url| is_web_url(url)) else {
