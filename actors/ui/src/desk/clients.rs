@@ -4,7 +4,7 @@ use contracts::auth::{
     ClientProfile, ListHotelClients, NewHotelClient, RevokeHotelClient, is_for_hotel_clients,
 };
 use contracts::scope;
-use input::{Input, Text};
+use input::Text;
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -23,11 +23,7 @@ const PURPOSES: [(&str, &str); 6] = [
     (scope::ROOMS_WRITE, "desk-clients-housekeeping"),
 ];
 
-#[derive(Clone, Input)]
-struct Chosen {
-    #[input(Text<1, 40>)]
-    client: String,
-}
+type ClientId = Text<1, 40>;
 
 #[derive(Serialize)]
 struct ClientsPage {
@@ -100,17 +96,17 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
 
 #[handler]
 pub(super) async fn take_over(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let Chosen { client } = Form::of_button(&context, &fields)?;
+    let client_id = fields.of_button::<ClientId, _>(&context, "client")?;
     let desk = Desk::of(&mut context, scope::STAFF_WRITE).await?;
-    let request = contracts::auth::TakeOverHotelClient { hotel: desk.hotel.id, client_id: client };
+    let request = contracts::auth::TakeOverHotelClient { hotel: desk.hotel.id, client_id };
     desk.act(&mut context, request, "desk-saved", &desk.href("/clients")).await
 }
 
 #[handler]
 pub(super) async fn revoke(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let Chosen { client } = Form::of_button(&context, &fields)?;
+    let client_id = fields.of_button::<ClientId, _>(&context, "client")?;
     let desk = Desk::of(&mut context, scope::STAFF_WRITE).await?;
-    let request = RevokeHotelClient { hotel: desk.hotel.id, client_id: client };
+    let request = RevokeHotelClient { hotel: desk.hotel.id, client_id };
     let revoked = context.client().call(&desk.call, request).await;
     let done = revoked.map(|client| text!(context.locale, "desk-clients-revoked", name = client.name));
     outcome::redirect(&mut context, done, &desk.href("/clients"))

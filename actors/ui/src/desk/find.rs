@@ -5,22 +5,16 @@ use contracts::reservations::{
 };
 use contracts::scope;
 use domain::ReservationId;
-use input::{Input, Text};
+use input::Text;
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::frame::{Desk, Section};
 use super::guests::rows::{BookingRow, GuestRow};
-use crate::kit::{Fields, Form, PageContext, PageError, escape, template, text};
+use crate::kit::{Fields, PageContext, PageError, escape, template, text};
 
 /// The guests on a page.
 const FOUND_MAX: u32 = 30;
-
-#[derive(Clone, Input)]
-struct Search {
-    #[input(Text<0, 254>, default)]
-    q: String,
-}
 
 #[derive(Serialize)]
 struct FindPage {
@@ -49,7 +43,8 @@ struct RegisteredRow {
 #[handler]
 pub(super) async fn find(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
-    let Search { q } = Form::<Search>::new(&context).read(&fields).ok_or(PageError::BadRequest)?;
+    let q = fields.one::<Option<Text<0, 254>>, Option<String>>("q");
+    let q = q.ok_or(PageError::BadRequest)?.unwrap_or_default();
     let hotel = desk.hotel.id;
     let locale = context.locale;
     // An id opens the booking, also one that was never confirmed.

@@ -90,11 +90,6 @@ struct Resolution {
     action: FindingResolve,
 }
 
-#[derive(Clone, Input)]
-struct LostPayment {
-    payment: PaymentId,
-}
-
 #[handler]
 pub(super) async fn resolve(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::BILLING_WRITE).await?;
@@ -111,7 +106,7 @@ pub(super) async fn resolve(mut context: PageContext, fields: Fields) -> Result<
 #[handler]
 pub(super) async fn refund(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::REFUNDS_WRITE).await?;
-    let LostPayment { payment } = Form::of_button(&context, &fields)?;
+    let payment = fields.of_button::<PaymentId, _>(&context, "payment")?;
     let check = CheckRefund { payment, amount: None, method: None, expect: None };
     let checked = context.client().call(&desk.call, check).await;
     let finding = context.attempt(&desk.call, GetFinding { payment }).await?;

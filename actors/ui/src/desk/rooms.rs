@@ -93,11 +93,6 @@ pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Res
     desk.show(&mut context, section, &text!(locale, "desk-rooms"), &page)
 }
 
-#[derive(Clone, Input)]
-struct OutageToEnd {
-    from: Date,
-}
-
 #[derive(Serialize)]
 struct RoomPage<'a> {
     href: String,
@@ -130,7 +125,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     details.set_version(stored.version);
     details.offer("/room_type_id", desk.hotel.room_types.iter().map(|one| Choice::new(one.id, &one.name)));
     if fields.has("reopen") {
-        let OutageToEnd { from } = Form::of_button(&context, &fields)?;
+        let from = fields.of_button::<Date, _>(&context, "from")?;
         let command = EndOutage { hotel, room, from, expect: None };
         return desk.act(&mut context, command, "desk-room-back-in-service", &href).await;
     } else if context.is_posted() && fields.has("replace") {

@@ -23,13 +23,6 @@ const ROWS_MAX: usize = 50;
 const LINES_SHOWN: usize = 2;
 
 #[derive(Clone, Input)]
-struct Shown {
-    /// The number of the last sale of the page before.
-    #[input(Option<Int<1, 2_000_000_000>>)]
-    before: Option<u32>,
-}
-
-#[derive(Clone, Input)]
 struct NewSale {
     #[input(List<NewSaleLine, 0, SALE_LINES_MAX>, default)]
     lines: Vec<NewSaleLine>,
@@ -86,7 +79,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         }
     }
     form.pad("/lines", LINES_SHOWN);
-    let (Shown { before }, _) = fields.read::<Shown>();
+    // The number of the last sale of the page before.
+    let before = fields.one::<Int<1, 2_000_000_000>, u32>("before");
     let request = ListSales { hotel: hotel.id, before, limit: ROWS_MAX as u32 + 1 };
     let sales = context.find(&desk.call, request).await?;
     let row = |sale: &Sale| (sale.clone(), methods::method_name(locale, sale.method), sale.paid());

@@ -5,7 +5,7 @@ use input::Input;
 use poem::{Response, handler};
 
 use crate::desk::outcome;
-use crate::kit::{Fields, Form, PageContext, PageError, text};
+use crate::kit::{Fields, PageContext, PageError, text};
 
 #[derive(Clone, Copy, PartialEq, Eq, Input)]
 enum LinkAction {
@@ -14,14 +14,9 @@ enum LinkAction {
     Open,
 }
 
-#[derive(Clone, Input)]
-struct LinkButton {
-    action: LinkAction,
-}
-
 #[handler]
 pub(in crate::desk) async fn act(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let LinkButton { action } = Form::of_button(&context, &fields)?;
+    let action = fields.of_button::<LinkAction, LinkAction>(&context, "action")?;
     let (desk, Block { hotel, id: block, version, details, .. }) = super::open(&mut context).await?;
     let locale = context.locale;
     let call = context.keyed(&desk.call, &fields);

@@ -92,11 +92,6 @@ fn row(locale: Locale, desk: &Desk, block: &Block) -> BlockRow {
     }
 }
 
-#[derive(Clone, Input)]
-struct BookingsStart {
-    after: Option<ReservationId>,
-}
-
 #[derive(Serialize)]
 struct BlockPage<'a> {
     head: BlockRow,
@@ -138,9 +133,9 @@ struct BookingRow {
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let (desk, block) = open(&mut context).await?;
-    let start = Form::<BookingsStart>::new(&context).read(&fields).ok_or(PageError::BadRequest)?;
+    let after = fields.one::<Option<ReservationId>, _>("after").ok_or(PageError::BadRequest)?;
     let Block { hotel, id, .. } = block;
-    let request = ListBlockReservations { hotel, block: id, after: start.after, limit: BOOKINGS_MAX };
+    let request = ListBlockReservations { hotel, block: id, after, limit: BOOKINGS_MAX };
     let masked = desk.call.masked();
     let pick_ups = context.find(&masked, request).await?;
     let request = GetRooms::of_stays(block.hotel, pick_ups.items.iter().flat_map(|(_, one)| &one.stays));

@@ -13,11 +13,6 @@ use crate::desk::frame::{Desk, Section};
 use crate::kit::form::Choice;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
 
-#[derive(Clone, input::Input)]
-struct ChosenFeed {
-    feed: FeedId,
-}
-
 #[derive(Serialize)]
 struct FeedsPage {
     feeds: Vec<FeedEntry>,
@@ -51,7 +46,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let locale = context.locale;
     let href = desk.href("/channels/feeds");
     if fields.has("feed") {
-        let ChosenFeed { feed } = Form::of_button(&context, &fields)?;
+        let feed = fields.of_button::<FeedId, _>(&context, "feed")?;
         if fields.has("remove") {
             return desk.act(&mut context, RemoveFeed { hotel, feed }, "desk-calendar-removed", &href).await;
         }

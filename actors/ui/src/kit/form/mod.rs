@@ -156,6 +156,12 @@ impl Fields {
         let value = R::read(&draft::json(&R::shape(), &self.get(name).into(), IN_LINKS), &mut faults);
         faults.or(value).ok()
     }
+
+    /// As [`Form::of_button`], for a form with a single field.
+    pub fn of_button<R: Input<T>, T>(&self, context: &PageContext, name: &str) -> Result<T, PageError> {
+        context.check_form(self)?;
+        self.one::<R, T>(name).filter(|_| context.is_posted()).ok_or(PageError::BadRequest)
+    }
 }
 
 impl<T> std::ops::DerefMut for Form<T> {
