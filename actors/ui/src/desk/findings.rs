@@ -94,9 +94,7 @@ struct Resolution {
 pub(super) async fn resolve(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::BILLING_WRITE).await?;
     let Resolution { payment, action: FindingResolve { note } } = Form::of_button(&context, &fields)?;
-    let result = context.client().call(&desk.call, ResolveFinding { payment, note }).await;
-    let done = result.map(|_| text!(context.locale, "desk-saved"));
-    outcome::redirect(&mut context, done, &desk.href(""))
+    desk.act(&mut context, ResolveFinding { payment, note }, "desk-saved", &desk.href("")).await
 }
 
 /// Refunds all that is left, so that a form that is posted twice refunds once. This ends the finding.

@@ -7,7 +7,6 @@ use serde::Serialize;
 use use_cases::stripe_account::{self, StripeAccountUpdate};
 
 use super::frame::{Desk, Section};
-use super::outcome;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
 
 #[derive(Serialize)]
@@ -69,11 +68,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
 #[handler]
 pub(super) async fn remove(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     context.check_form(&fields)?;
-    let desk = Desk::of(&mut context, scope::BANK_DETAILS_WRITE).await?;
-    let removed = context
-        .client()
-        .call(&context.keyed(&desk.call, &fields), RemoveBankAccount { hotel: desk.hotel.id })
-        .await;
-    let done = text!(context.locale, "desk-stripe-removed");
-    outcome::redirect(&mut context, removed.map(|()| done), &desk.href("/stripe"))
+    let mut desk = Desk::of(&mut context, scope::BANK_DETAILS_WRITE).await?;
+    desk.call = context.keyed(&desk.call, &fields);
+    let command = RemoveBankAccount { hotel: desk.hotel.id };
+    desk.act(&mut context, command, "desk-stripe-removed", &desk.href("/stripe")).await
 }

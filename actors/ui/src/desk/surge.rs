@@ -9,7 +9,7 @@ use poem::{Response, handler};
 use serde::Serialize;
 
 use super::frame::{Desk, Section};
-use super::{named_bookings, outcome, words};
+use super::{named_bookings, words};
 use crate::kit::{Fields, Form, PageContext, PageError, template, text};
 
 #[derive(Serialize)]
@@ -63,10 +63,6 @@ pub(super) async fn decide(mut context: PageContext, fields: Fields) -> Result<R
         review.cancelled.clear();
     }
     let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
-    let done = text!(
-        context.locale,
-        if review.cancelled.is_empty() { "desk-saved" } else { "desk-surge-cancelled" }
-    );
-    let result = context.client().call(&desk.call, ReviewSurge { hotel: desk.hotel.id, review }).await;
-    outcome::redirect(&mut context, result.map(|()| done), &desk.href(""))
+    let done = if review.cancelled.is_empty() { "desk-saved" } else { "desk-surge-cancelled" };
+    desk.act(&mut context, ReviewSurge { hotel: desk.hotel.id, review }, done, &desk.href("")).await
 }

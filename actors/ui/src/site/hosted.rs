@@ -7,7 +7,6 @@
 use contracts::reservations::{
     BookingLink, BookingNumber, GetReservation, Owner, PAYMENT_PAGE, Reservation, Status, is_web_url,
 };
-use group::Failure;
 use poem::Response;
 use serde::Serialize;
 
@@ -40,11 +39,7 @@ pub(super) async fn open(context: &mut PageContext, fields: &Fields) -> Result<O
     let link = verified(context, &id, &lookup::key(fields)).ok_or(PageError::NotFound)?;
     let call = context.on_behalf_of(&link.subject()).await?;
     let request = GetReservation { reservation: link.reservation };
-    let reservation = match context.client().call(&call, request).await {
-        Ok(reservation) => reservation,
-        Err(Failure::Refused(_)) => return Err(PageError::LinkReplaced),
-        Err(failure) => return Err(failure.into()),
-    };
+    let reservation = context.attempt(&call, request).await?.map_err(|_| PageError::LinkReplaced)?;
     lookup::set_time(context, reservation.hotel).await;
     let tag =
         context.site.dependencies.links.tag(&session_parts(context, link).each_ref().map(String::as_str));

@@ -19,7 +19,7 @@ use serde::Serialize;
 
 use self::rows::{BookingRow, GuestRow};
 use super::frame::{Desk, Section};
-use super::{outcome, words};
+use super::words;
 use crate::kit::form::Choice;
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, template, text};
 use crate::parts::registration::countries;
@@ -116,14 +116,12 @@ pub(super) async fn change_notes(mut context: PageContext, fields: Fields) -> Re
     let hotel = desk.hotel.id;
     let guest = context.param("guest")?;
     let NoteChange { note, remove } = Form::<NoteChange>::of_button(&context, &fields)?;
-    let client = context.client();
-    let call = &desk.call;
-    let result = match remove {
-        Some(number) => client.call(call, RemoveGuestNote { hotel, guest, number, expect: None }).await,
-        None => client.call(call, AddGuestNote { hotel, guest, text: note, expect: None }).await,
-    };
-    let saved = text!(context.locale, "desk-saved");
-    outcome::redirect(&mut context, result.map(|_| saved), &href(&desk, guest))
+    let back = href(&desk, guest);
+    if let Some(number) = remove {
+        let command = RemoveGuestNote { hotel, guest, number, expect: None };
+        return desk.act(&mut context, command, "desk-saved", &back).await;
+    }
+    desk.act(&mut context, AddGuestNote { hotel, guest, text: note, expect: None }, "desk-saved", &back).await
 }
 
 pub(super) fn href(desk: &Desk, guest: GuestId) -> String {
