@@ -83,28 +83,10 @@ struct Pressed {
     version: Option<u32>,
 }
 
+/// The route ends with the [`name`] of the action, or else undoes the one that the form names.
 #[handler]
-pub(super) async fn check_in(Posted(opened): Posted) -> Result<Response, PageError> {
-    act(opened, Some(DeskAction::CheckIn)).await
-}
-
-#[handler]
-pub(super) async fn check_out(Posted(opened): Posted) -> Result<Response, PageError> {
-    act(opened, Some(DeskAction::CheckOut)).await
-}
-
-#[handler]
-pub(super) async fn no_show(Posted(opened): Posted) -> Result<Response, PageError> {
-    act(opened, Some(DeskAction::NoShow)).await
-}
-
-#[handler]
-pub(super) async fn undo(Posted(opened): Posted) -> Result<Response, PageError> {
-    act(opened, None).await
-}
-
-/// Without a `wanted` action, it undoes the one that the form names.
-async fn act(opened: Opened, wanted: Option<DeskAction>) -> Result<Response, PageError> {
+pub(super) async fn act(Posted(opened): Posted) -> Result<Response, PageError> {
+    let wanted = ALL.into_iter().find(|action| opened.context.path().ends_with(name(*action)));
     let Pressed { stay, back, action, fee, version: expect } = opened.button()?;
     let Opened { context, desk, reservation: before, .. } = &opened;
     let booking = opened.href();

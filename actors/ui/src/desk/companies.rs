@@ -124,24 +124,11 @@ struct CompanyFormPage {
 
 template!(CompanyFormPage, "desk/companies/form.html");
 
-#[handler]
-pub(super) async fn create(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let desk = Desk::of(&mut context, scope::BILLING_WRITE).await?;
-    save(context, &desk, &fields, None).await
-}
-
+/// The form of a new company, or of the one in the route.
 #[handler]
 pub(super) async fn edit(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let (desk, company) = open(&mut context, scope::BILLING_WRITE).await?;
-    save(context, &desk, &fields, Some(company)).await
-}
-
-async fn save(
-    mut context: PageContext,
-    desk: &Desk,
-    fields: &Fields,
-    stored: Option<Company>,
-) -> Result<Response, PageError> {
+    let desk = &Desk::of(&mut context, scope::BILLING_WRITE).await?;
+    let stored = if context.path().ends_with("/edit") { Some(of_route(&context, desk).await?) } else { None };
     let hotel = desk.hotel.id;
     let locale = context.locale;
     // The form of the booking that a new company is for.
@@ -165,7 +152,7 @@ async fn save(
     if let Some(company) = &stored {
         form.set_version(company.version);
     }
-    if let Some(details) = form.submitted(&context, fields)? {
+    if let Some(details) = form.submitted(&context, &fields)? {
         let saved = match &stored {
             Some(company) => {
                 let command =
@@ -192,9 +179,12 @@ async fn save(
 /// The hotel and the company of the route.
 async fn open(context: &mut PageContext, scope: &str) -> Result<(Desk, Company), PageError> {
     let desk = Desk::of(context, scope).await?;
-    let request = GetCompany { hotel: desk.hotel.id, company: context.param("company")? };
-    let company = context.find(&desk.call, request).await?;
+    let company = of_route(context, &desk).await?;
     Ok((desk, company))
+}
+
+async fn of_route(context: &PageContext, desk: &Desk) -> Result<Company, PageError> {
+    context.find(&desk.call, GetCompany { hotel: desk.hotel.id, company: context.param("company")? }).await
 }
 
 /// The address of a company's account.

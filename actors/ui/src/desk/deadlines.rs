@@ -43,23 +43,15 @@ struct DeadlineRow {
 }
 
 #[handler]
-pub(super) async fn options(context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    show(context, &fields, Deadline::OfOption).await
-}
-
-#[handler]
-pub(super) async fn deposits(context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    show(context, &fields, Deadline::OfDeposit).await
-}
-
-async fn show(mut context: PageContext, fields: &Fields, deadline: Deadline) -> Result<Response, PageError> {
+pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let lists_options = context.path().ends_with("/options");
+    let deadline = if lists_options { Deadline::OfOption } else { Deadline::OfDeposit };
     let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
-    let after = read_start(&context, fields)?;
+    let after = read_start(&context, &fields)?;
     let request =
         ListDeadlines { hotel: desk.hotel.id, deadline, only_overdue: false, after, limit: ROWS_MAX };
     let listed = context.find(&desk.call.masked(), request).await?;
     let locale = context.locale;
-    let lists_options = deadline == Deadline::OfOption;
     let row = |(_, one): &(Position, Reservation)| {
         let date = one.deadline(deadline)?;
         let amount = if lists_options { one.booked_total() } else { one.deposit_due() };

@@ -29,29 +29,16 @@ struct BlockFormPage {
 template!(BlockFormPage, "desk/blocks/form.html");
 
 #[handler]
-pub(in crate::desk) async fn create(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
-    page(context, &desk, None, &fields).await
-}
-
-#[handler]
-pub(in crate::desk) async fn change(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    let (desk, block) = super::open(&mut context).await?;
-    page(context, &desk, Some(block), &fields).await
-}
-
-async fn page(
-    mut context: PageContext,
-    desk: &Desk,
-    stored: Option<Block>,
-    fields: &Fields,
-) -> Result<Response, PageError> {
+pub(in crate::desk) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let desk = &Desk::of(&mut context, scope::DESK_WRITE).await?;
+    let is_new = context.path().ends_with("/new");
+    let stored = if is_new { None } else { Some(super::of_route(&context, desk).await?) };
     let hotel = desk.hotel.id;
     let locale = context.locale;
     let mut form = form(&context, desk, stored.as_ref()).await?;
     let mut organiser = Form::<NewOrganiser>::new(&context);
-    let details = form.submitted(&context, fields)?;
-    let new = organiser.submitted(&context, fields)?;
+    let details = form.submitted(&context, &fields)?;
+    let new = organiser.submitted(&context, &fields)?;
     if let (Some(details), Some(NewOrganiser { new_organiser })) = (details, new) {
         let company =
             |name| CompanyDetails { name, country: desk.hotel.country.clone(), ..CompanyDetails::default() };

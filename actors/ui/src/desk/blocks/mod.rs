@@ -258,9 +258,12 @@ pub(super) fn href(desk: &Desk, block: BlockId) -> String {
 /// Opens the block of the route.
 async fn open(context: &mut PageContext) -> Result<(Desk, Block), PageError> {
     let desk = Desk::of(context, scope::DESK_WRITE).await?;
-    let request = GetBlock { hotel: desk.hotel.id, block: context.param("block")? };
-    let block = context.find(&desk.call, request).await?;
+    let block = of_route(context, &desk).await?;
     Ok((desk, block))
+}
+
+async fn of_route(context: &PageContext, desk: &Desk) -> Result<Block, PageError> {
+    context.find(&desk.call, GetBlock { hotel: desk.hotel.id, block: context.param("block")? }).await
 }
 
 fn status(locale: Locale, status: BlockStatus) -> String {

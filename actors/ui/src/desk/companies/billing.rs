@@ -131,16 +131,8 @@ struct PaymentPage {
 template!(PaymentPage, "desk/companies/payment.html");
 
 #[handler]
-pub(in crate::desk) async fn payment(context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    record(context, fields, false).await
-}
-
-#[handler]
-pub(in crate::desk) async fn refund(context: PageContext, fields: Fields) -> Result<Response, PageError> {
-    record(context, fields, true).await
-}
-
-async fn record(mut context: PageContext, fields: Fields, is_refund: bool) -> Result<Response, PageError> {
+pub(in crate::desk) async fn record(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+    let is_refund = context.path().ends_with("/refund");
     let (desk, Company { hotel, id: company, details, .. }) =
         open(&mut context, scope::BILLING_WRITE).await?;
     let locale = context.locale;
