@@ -6,10 +6,9 @@ use domain::Money;
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::deadlines::{read_start, start_after};
-use super::frame::links::Link;
 use super::frame::{Desk, Section};
-use crate::kit::{Fields, PageContext, PageError, template, text};
+use super::guests::rows::{self, BookingRow};
+use crate::kit::{PageContext, PageError, template, text};
 
 /// The rows of a page.
 const ROWS_MAX: u32 = 50;
@@ -25,17 +24,16 @@ template!(MissingInvoicesPage, "desk/missing-invoices.html");
 
 #[derive(Serialize)]
 struct Row {
-    booking: Link,
-    name: String,
+    booking: BookingRow,
     days: Nights,
     amount: Money,
     gap: Option<String>,
 }
 
 #[handler]
-pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
+pub(super) async fn list(mut context: PageContext) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::DESK_WRITE).await?;
-    let after = read_start(&context, &fields)?;
+    let after = rows::start(&context);
     let request = ListMissingInvoices { hotel: desk.hotel.id, after, limit: ROWS_MAX };
     let listed = context.find(&desk.call.masked(), request).await?;
     let locale = context.locale;
@@ -43,8 +41,7 @@ pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Res
         let overdue = one.missing_invoices().into_iter().filter(|missing| missing.date < desk.today);
         let total: i64 = overdue.map(|missing| missing.total).sum();
         Row {
-            booking: Link::to_booking(&desk, one.id),
-            name: guest_texts::guest_name(locale, &one.booker.guest.name),
+            booking: BookingRow::new(&context, &desk, one),
             days: Nights { from: one.dates().check_in(), to: one.last_day() },
             amount: Money::new(total, one.currency),
             gap: one.invoice_gap(&desk.hotel).map(|gap| super::words::invoice_gap(locale, gap)),
@@ -52,7 +49,7 @@ pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Res
     };
     let page = MissingInvoicesPage {
         rows: listed.items.iter().map(row).collect(),
-        next: listed.scanned_to.map(start_after),
+        next: listed.scanned_to.map(rows::after),
         is_disabled: desk.hotel.invoicing.disabled,
     };
     let title = text!(locale, "desk-missing-invoices");

@@ -1,14 +1,13 @@
 //! The bookings of a surge, which staff cancel or keep with one button.
 
-use contracts::reservations::{
-    BookingNumber, GetNightAudit, Reservation, ReviewSurge, SURGE_REVIEW_MAX, SurgeReview,
-};
+use contracts::reservations::{GetNightAudit, Reservation, ReviewSurge, SURGE_REVIEW_MAX, SurgeReview};
 use contracts::scope;
-use domain::{Date, Money};
+use domain::Money;
 use poem::{Response, handler};
 use serde::Serialize;
 
 use super::frame::{Desk, Section};
+use super::guests::rows::BookingRow;
 use super::{named_bookings, words};
 use crate::kit::{Fields, Form, PageContext, PageError, template, text};
 
@@ -23,13 +22,9 @@ template!(SurgePage, "desk/surge.html");
 #[derive(Serialize)]
 struct SurgeRow {
     id: String,
-    name: String,
-    number: String,
+    booking: BookingRow,
     /// Masked, which leaves the domain.
     email: String,
-    from: Date,
-    to: Date,
-    rooms: String,
     amount: Money,
 }
 
@@ -42,12 +37,8 @@ pub(super) async fn show(mut context: PageContext) -> Result<Response, PageError
     let bookings = named_bookings::read(&context, &desk, &ids).await;
     let row = |one: &Reservation| SurgeRow {
         id: one.id.to_string(),
-        name: one.booker.guest.name.clone(),
-        number: BookingNumber::from(one.id).to_string(),
+        booking: BookingRow::new(&context, &desk, one),
         email: words::email(one).to_owned(),
-        from: one.dates().check_in(),
-        to: one.dates().check_out(),
-        rooms: words::rooms(one),
         amount: Money::new(one.booked_total(), one.currency),
     };
     let page = SurgePage { rows: ids.iter().filter_map(|id| bookings.get(id)).map(row).collect(), has_more };

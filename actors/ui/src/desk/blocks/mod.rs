@@ -16,6 +16,7 @@ use poem::{Response, handler};
 use serde::Serialize;
 
 use super::frame::{Desk, Section};
+use super::guests::rows::BookingRow;
 use super::words;
 use crate::kit::{Fields, Form, Locale, PageContext, PageError, format, template, text};
 
@@ -106,7 +107,7 @@ struct BlockPage<'a> {
     code: &'a str,
     /// `None` if it takes no bookings.
     new_booking: Option<String>,
-    bookings: Vec<BookingRow>,
+    bookings: Vec<PickUpRow>,
     next: Option<String>,
 }
 
@@ -120,13 +121,10 @@ struct GridRow<'a> {
 }
 
 #[derive(Serialize)]
-struct BookingRow {
-    href: String,
-    name: String,
-    rooms: String,
+struct PickUpRow {
+    #[serde(flatten)]
+    booking: BookingRow,
     doors: String,
-    dates: StayDates,
-    status: (String, &'static str),
     can_check_in: bool,
 }
 
@@ -148,18 +146,14 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         let is_due = |stay: &Stay| {
             stay.state == StayState::Expected && (stay.check_in()..=stay.check_out()).contains(&desk.today)
         };
-        BookingRow {
-            href: desk.href(&format!("/bookings/{}", one.id)),
-            name: guest_texts::guest_name(locale, &one.booker.guest.name),
-            rooms: words::rooms(one),
+        PickUpRow {
+            booking: BookingRow::new(&context, &desk, one),
             doors: words::room_numbers(&one.stays, &doors),
-            dates: one.dates(),
-            status: words::status_of(locale, one),
             can_check_in: one.state == State::Confirmed && one.stays.iter().any(is_due),
         }
     };
     let mut bookings: Vec<_> = pick_ups.items.iter().map(booking).collect();
-    bookings.sort_by_cached_key(|booking| language::folded(&booking.name));
+    bookings.sort_by_cached_key(|row| language::folded(&row.booking.name));
     let grid = desk.hotel.room_types.iter().filter_map(|RoomType { id, name, .. }| {
         let count = |counts: &RoomNights, night: Date| counts.get(&(*id, night)).copied().unwrap_or(0);
         let nights: Vec<_> =

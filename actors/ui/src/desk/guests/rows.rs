@@ -1,11 +1,12 @@
-//! Guests and bookings as entries of lists. `desk/guests/rows.html` shows them.
+//! Guests and bookings as entries of lists, such as those of `desk/guests/rows.html`.
 
 use contracts::reservations::{BookingNumber, ContactDetails, GuestRecord, Position, Reservation};
+use domain::{Money, StayDates};
 use serde::Serialize;
 
 use crate::desk::frame::Desk;
 use crate::desk::words;
-use crate::kit::{Locale, PageContext, format};
+use crate::kit::{Locale, PageContext};
 
 #[derive(Serialize)]
 pub(in crate::desk) struct GuestRow {
@@ -21,12 +22,12 @@ pub(in crate::desk) struct GuestRow {
 pub(in crate::desk) struct BookingRow {
     href: String,
     number: String,
-    name: String,
+    pub name: String,
     room: String,
-    arrival: String,
+    dates: StayDates,
     nights: i32,
     source: String,
-    total: String,
+    total: Money,
     due: Option<String>,
     /// The word and the class of its pill.
     status: (String, &'static str),
@@ -49,16 +50,16 @@ impl GuestRow {
 impl BookingRow {
     pub fn new(context: &PageContext, desk: &Desk, reservation: &Reservation) -> Self {
         let locale = context.locale;
-        let check_in = reservation.dates().check_in();
+        let dates = reservation.dates();
         Self {
             href: desk.href(&format!("/bookings/{}", reservation.id)),
             number: BookingNumber::from(reservation.id).to_string(),
             name: guest_texts::guest_name(locale, &reservation.booker.guest.name),
             room: words::rooms(reservation),
-            arrival: format::day(locale, check_in),
-            nights: reservation.last_day().0 - check_in.0,
+            dates,
+            nights: reservation.last_day().0 - dates.check_in().0,
             source: words::source(locale, &reservation.origin.source),
-            total: format::money(locale, reservation.total()),
+            total: reservation.total(),
             due: words::due(context, reservation),
             status: words::status_of(locale, reservation),
         }
