@@ -11,6 +11,7 @@ use poem::{Response, handler};
 use serde::Serialize;
 
 use super::chart_cells::{Cell, Lane, closed, lane, out_of_order, stay};
+use super::frame::period::{self, NightColumn};
 use super::frame::{Desk, Section, staff};
 use super::words;
 use crate::kit::{Fields, PageContext, PageError, template, text};
@@ -29,7 +30,7 @@ struct ChartPage<'a> {
     widths: [i32; 3],
     /// Counted from the first night.
     today: i32,
-    dates: Vec<Day>,
+    dates: Vec<NightColumn>,
     has_rooms: bool,
     #[serde(flatten)]
     rows: ChartRows<'a>,
@@ -46,14 +47,6 @@ struct ChartRows<'a> {
 }
 
 template!(ChartRows<'_>, "desk/chart-changes.html");
-
-#[derive(Serialize)]
-struct Day {
-    date: Date,
-    day: i8,
-    /// A CSS class.
-    kind: &'static str,
-}
 
 /// The rows of a room type.
 #[derive(Serialize)]
@@ -98,15 +91,6 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let changes = context.client().call(&desk.call, request).await?;
     let today = changes.today;
     let contents = Contents::read(&context, &desk, &changes, nights).await?;
-    let day = |date: Date| Day {
-        date,
-        day: date.civil().day(),
-        kind: match date.weekday0() {
-            _ if date == today => "today",
-            5.. => "weekend",
-            _ => "",
-        },
-    };
     let page = ChartPage {
         from,
         before: from.plus_days(-7),
@@ -115,7 +99,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         days,
         widths: WIDTHS,
         today: today.0 - from.0,
-        dates: nights.each().map(day).collect(),
+        dates: period::columns(context.locale, nights, today),
         has_rooms: !contents.chart.rooms.is_empty(),
         rows: contents.rows(&context, &desk, &changes, nights),
     };

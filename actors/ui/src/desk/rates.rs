@@ -16,6 +16,7 @@ use serde::Serialize;
 
 use self::edit::{Edit, RangeChange};
 use self::log::LoggedChange;
+use super::frame::period::{self, NightColumn};
 use super::frame::{Desk, Section};
 use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
 
@@ -47,23 +48,13 @@ struct RatesPage<'a> {
     before: Date,
     after: Date,
     currency: String,
-    days: Vec<RateDay>,
+    days: Vec<NightColumn>,
     rooms: Vec<RoomRates<'a>>,
     form: FormView,
     preview: Option<RatePreview>,
     changes: Vec<LoggedChange>,
 }
 template!(RatesPage<'_>, "desk/rates.html");
-
-#[derive(Serialize)]
-struct RateDay {
-    date: Date,
-    /// The month where one begins, and otherwise the weekday.
-    label: String,
-    day: i8,
-    weekend: bool,
-    today: bool,
-}
 
 #[derive(Serialize)]
 struct RoomRates<'a> {
@@ -178,24 +169,13 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
             ..room_rates(&context, &desk, one, &calendar?, edit.as_ref())
         });
     }
-    let days = (0..NIGHTS).map(|day| from.plus_days(day)).map(|day| RateDay {
-        date: day,
-        label: if day == from || day.civil().day() == 1 {
-            format::month(locale, day)
-        } else {
-            format::weekday(locale, day)
-        },
-        day: day.civil().day(),
-        weekend: day.weekday0() >= 5,
-        today: day == desk.today,
-    });
     let page = RatesPage {
         from,
         selected: room.map(|room| room.id.to_string()),
         before: from.plus_days(-NIGHTS),
         after: from.plus_days(NIGHTS),
         currency: desk.hotel.currency.to_string(),
-        days: days.collect(),
+        days: period::columns(locale, nights, desk.today),
         rooms,
         form: form.view(),
         preview,

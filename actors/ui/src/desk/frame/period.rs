@@ -1,11 +1,11 @@
-//! The period in the address of a report, and links to other periods.
+//! The period in the address of a report, links to other periods, and the nights of a period as columns.
 
 use contracts::reservations::Nights;
 use domain::Date;
 use input::{Input, Record, Text};
 use serde::Serialize;
 
-use crate::kit::{Fields, Form, PageContext};
+use crate::kit::{Fields, Form, Locale, PageContext, format};
 
 #[derive(Clone, Input)]
 pub(in crate::desk) struct Period {
@@ -33,6 +33,26 @@ impl PeriodLink {
     pub fn new(name: String, period: Nights, shown: Option<Nights>) -> Self {
         Self { name, href: query(period), is_shown: Some(period) == shown }
     }
+}
+
+/// The head of a column in a table of nights.
+#[derive(Serialize)]
+pub(in crate::desk) struct NightColumn {
+    date: Date,
+    day: i8,
+    /// Its name in the first column, and where it begins.
+    month: Option<String>,
+    weekend: bool,
+    today: bool,
+}
+
+pub(in crate::desk) fn columns(locale: Locale, nights: Nights, today: Date) -> Vec<NightColumn> {
+    let column = |date: Date| {
+        let day = date.civil().day();
+        let month = (date == nights.from || day == 1).then(|| format::month(locale, date));
+        NightColumn { date, day, month, weekend: date.weekday0() >= 5, today: date == today }
+    };
+    nights.each().map(column).collect()
 }
 
 /// The form and its value: `usual` if the address has no period, and `None` if that is invalid.
