@@ -8,6 +8,7 @@ use contracts::reservations::{
     Nights, SetCalendar, UndoCalendarChange,
 };
 use contracts::scope;
+use contracts::search::Night;
 use domain::{Date, DayRestrictions, RoomType, RoomTypeId};
 use futures::future::join_all;
 use input::{Input, Int};
@@ -73,11 +74,8 @@ struct RateNight {
     left: u32,
     oversold: u32,
     rooms: u32,
-    closed: bool,
+    entry: Night,
     new_rooms: bool,
-    min_stay: u8,
-    closed_to_arrival: bool,
-    closed_to_departure: bool,
     new_rules: bool,
 }
 
@@ -221,11 +219,8 @@ fn room_rates<'a>(
         left: new.rooms.unwrap_or(room.rooms).saturating_sub(new.taken),
         oversold: new.taken.saturating_sub(new.rooms.unwrap_or(room.rooms)),
         rooms: new.rooms.unwrap_or(room.rooms),
-        closed: new.stop_sell,
+        entry: new.clone(),
         new_rooms: old.rooms != new.rooms || old.stop_sell != new.stop_sell,
-        min_stay: new.min_stay,
-        closed_to_arrival: new.closed_to_arrival,
-        closed_to_departure: new.closed_to_departure,
         new_rules: (old.min_stay, old.closed_to_arrival, old.closed_to_departure)
             != (new.min_stay, new.closed_to_arrival, new.closed_to_departure),
     });
@@ -241,8 +236,8 @@ fn room_rates<'a>(
         PlanPrices { name: &plan.name, prices: prices.collect() }
     });
     let nights: Vec<_> = nights.collect();
-    let has_rules = nights.iter().any(|night| {
-        night.min_stay > 1 || night.closed_to_arrival || night.closed_to_departure || night.new_rules
+    let has_rules = nights.iter().any(|RateNight { entry, new_rules, .. }| {
+        entry.min_stay > 1 || entry.closed_to_arrival || entry.closed_to_departure || *new_rules
     });
     RoomRates {
         id: room.id.to_string(),

@@ -14,7 +14,7 @@ use wording::Worded;
 
 use super::frame::{Desk, Section, staff};
 use crate::kit::form::FormState;
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, or_refusal, template, text};
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, or_refusal, template, text};
 
 /// Reviews on a page.
 const PAGE: u8 = 20;
@@ -70,12 +70,8 @@ struct ReviewList<'a> {
 struct ReviewEntry<'a> {
     id: String,
     hotel_id: String,
-    hotel: &'a str,
-    rating: u8,
-    title: &'a str,
+    review: &'a Review,
     paragraphs: Vec<&'a str>,
-    author: &'a str,
-    stayed: String,
     form: FormView,
 }
 
@@ -160,12 +156,8 @@ fn list<'a>(
     let reviews = page.reviews.iter().map(|review| ReviewEntry {
         id: review.id.to_string(),
         hotel_id: review.hotel.to_string(),
-        hotel: &review.hotel_name,
-        rating: review.content.rating,
-        title: &review.content.title,
+        review,
         paragraphs: crate::parts::prose::paragraphs(&review.content.text),
-        author: &review.content.author,
-        stayed: format::day(context.locale, review.stayed_until),
         form: form(review),
     });
     let next_cursor = page.next.map(|next| context.site.dependencies.sessions.seal(&next, None));

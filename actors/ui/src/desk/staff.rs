@@ -2,19 +2,20 @@
 
 use contracts::auth::{ClientProfile, ListHotelClients};
 use contracts::users::{
-    InviteStaff, ListStaff, NewInvitation, RemoveStaff, RevokeInvitation, SetStaffName, SetStaffRole,
-    StaffMember,
+    Invitation, InviteStaff, ListStaff, NewInvitation, RemoveStaff, RevokeInvitation, SetStaffName,
+    SetStaffRole, StaffMember,
 };
 use contracts::{HotelRole, scope};
 use domain::UserId;
 use input::{Input, Text};
 use poem::{Response, handler};
+use protocol::Timestamp;
 use serde::Serialize;
 
 use super::frame::{Desk, Section};
 use super::outcome;
 use crate::kit::form::Choice;
-use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, format, template, text};
+use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, template, text};
 
 #[derive(Clone, Input)]
 struct NewRole {
@@ -42,7 +43,10 @@ struct Removal {
 struct StaffPage<'a> {
     form: FormView,
     members: Vec<Colleague<'a>>,
-    invitations: Vec<Invited<'a>>,
+    /// Each with the name of its role.
+    invitations: Vec<(&'a Invitation, String)>,
+    /// The real time, also at a hotel with a test clock.
+    now: Timestamp,
     /// The names of the clients whose creator is not known.
     unowned_clients: Vec<&'a str>,
     /// The id, the name and a description of each author of postings.
@@ -58,13 +62,6 @@ struct Colleague<'a> {
     own: bool,
     /// The access that ends with the role.
     access: Vec<String>,
-}
-
-#[derive(Serialize)]
-struct Invited<'a> {
-    email: &'a str,
-    role: String,
-    until: String,
 }
 
 pub(super) fn label(locale: Locale, role: HotelRole) -> String {
@@ -136,11 +133,6 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         own: is_own(member.user),
         access: access_of(locale, &desk, member, &clients),
     });
-    let invitations = staff.invitations.iter().map(|invitation| Invited {
-        email: &invitation.email,
-        role: label(locale, invitation.role),
-        until: format::deadline(locale, invitation.expires_at, &desk.hotel.time_zone, context.now),
-    });
     let who = |user: UserId| match staff.members.iter().find(|member| member.user == user) {
         Some(member) => format!("{} · {}", member.email, label(locale, member.role)),
         None if is_own(user) => text!(locale, "desk-staff-name-own"),
@@ -149,7 +141,8 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let page = StaffPage {
         form: form.view(),
         members: members.collect(),
-        invitations: invitations.collect(),
+        invitations: staff.invitations.iter().map(|one| (one, label(locale, one.role))).collect(),
+        now: context.now,
         unowned_clients: clients
             .iter()
             .filter(|client| client.created_by.is_none())

@@ -1,6 +1,6 @@
 //! The published reviews on a hotel's page.
 
-use contracts::search::{ListReviews, Review, ReviewPosition};
+use contracts::search::{ListReviews, Review, ReviewPosition, ReviewText};
 use domain::{Date, HotelId};
 use serde::Serialize;
 
@@ -22,9 +22,8 @@ pub(super) struct Reviews {
 #[derive(Serialize)]
 struct Item {
     rating: String,
-    title: String,
+    content: ReviewText,
     paragraphs: Vec<String>,
-    author: String,
     month: String,
     /// The paragraphs of the hotel's answer, and its date.
     answer: Vec<String>,
@@ -58,9 +57,8 @@ fn item(locale: Locale, review: &Review) -> Item {
     let paragraphs = |text: &str| paragraphs(text).into_iter().map(str::to_owned).collect();
     Item {
         rating: language::number(locale, content.rating.into(), 0),
-        title: content.title.clone(),
+        content: content.clone(),
         paragraphs: paragraphs(&content.text),
-        author: content.author.clone(),
         month: language::month(locale, review.stayed_until.civil()),
         answer: paragraphs(answer.map_or("", |answer| &answer.text)),
         answered: answer.map(|answer| format::today_in(answer.at, "UTC")),
