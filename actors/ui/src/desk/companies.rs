@@ -136,14 +136,9 @@ pub(super) async fn edit(mut context: PageContext, fields: Fields) -> Result<Res
     let booking = booking.map(|id| desk.href(&format!("/bookings/{id}/company")));
     let new = || CompanyDetails { country: desk.hotel.country.clone(), ..CompanyDetails::default() };
     let details = stored.as_ref().map_or_else(new, |company| company.details.clone());
-    let mut rates = Vec::new();
-    for room in &desk.hotel.room_types {
-        for plan in &room.rate_plans {
-            let is_listed =
-                (plan.is_private && plan.active && room.active) || details.rate_plans.contains(&plan.id);
-            rates.extend(is_listed.then(|| Choice::new(plan.id, format!("{}: {}", room.name, plan.name))));
-        }
-    }
+    let rates = desk.rate_choices(|room, plan| {
+        (plan.is_private && plan.active && room.active) || details.rate_plans.contains(&plan.id)
+    });
     let mut form = Form::<CompanyDetails>::showing(&context, details);
     form.set_scope("settings-company");
     form.offer("/rate_plan_ids", rates);

@@ -8,7 +8,7 @@ use contracts::reservations::{
     RoomSelection, RoomStatus,
 };
 use contracts::{HotelRole, scope};
-use domain::{Date, Hotel, HotelId, RoomId, RoomTypeId};
+use domain::{Date, Hotel, HotelId, RatePlan, RoomId, RoomType, RoomTypeId};
 use group::Call;
 use poem::Response;
 use protocol::{Contract, Variant};
@@ -17,6 +17,7 @@ use wording::Worded;
 
 use super::menus::{self, BarMenu, SettingsMenu};
 use super::outcome;
+use crate::kit::form::Choice;
 use crate::kit::format::business_date;
 use crate::kit::{PageContext, PageError, View, text};
 use crate::parts::hotel_time;
@@ -160,10 +161,20 @@ impl Desk {
         self.hotel.room_types.iter().find(|one| one.id == id).map_or("", |one| &one.name)
     }
 
+    /// Some of the rate plans to choose from, each with the name of its room type.
+    pub fn rate_choices(&self, is_offered: impl Fn(&RoomType, &RatePlan) -> bool) -> Vec<Choice> {
+        let mut choices = Vec::new();
+        for room in &self.hotel.room_types {
+            let plans = room.rate_plans.iter().filter(|plan| is_offered(room, plan));
+            choices.extend(plans.map(|plan| Choice::new(plan.id, format!("{}: {}", room.name, plan.name))));
+        }
+        choices
+    }
+
     /// The guests that an empty form proposes for a room of one of these types: two, unless all are singles.
     pub fn usual_guests(&self, is_wanted: impl Fn(RoomTypeId) -> bool) -> u32 {
         let wanted = self.hotel.room_types.iter().filter(|one| one.active && is_wanted(one.id));
-        wanted.map(domain::RoomType::usual_persons).max().unwrap_or(2)
+        wanted.map(RoomType::usual_persons).max().unwrap_or(2)
     }
 
     /// Answers a button: sends its command, and redirects to `back`, which shows the message `done` or the refusal.

@@ -89,16 +89,8 @@ async fn form(
     let payers =
         CompanyPays::ALL.into_iter().rev().map(|pays| Choice::new(pays.as_str(), super::pays(locale, pays)));
     form.offer("/company_pays", payers.chain([Choice::new("", text!(locale, "desk-block-pays-as-usual"))]));
-    let mut rates = Vec::new();
-    for room_type in &desk.hotel.room_types {
-        for plan in &room_type.rate_plans {
-            let is_used =
-                details.is_some_and(|details| details.rooms.iter().any(|rooms| rooms.rate_plan == plan.id));
-            if is_used || (room_type.active && plan.active) {
-                rates.push(Choice::new(plan.id, format!("{}: {}", room_type.name, plan.name)));
-            }
-        }
-    }
+    let is_used = |id| details.is_some_and(|details| details.rooms.iter().any(|rooms| rooms.rate_plan == id));
+    let rates = desk.rate_choices(|room, plan| is_used(plan.id) || (room.active && plan.active));
     form.offer("/allotments/rate_plan_id", rates);
     Ok(form)
 }

@@ -67,10 +67,9 @@ pub(super) fn read(
 ) -> (Form<Stay>, Option<GetOffers>) {
     let mut form = Form::<Stay>::new(context);
     form.offer("/company", companies);
-    let choice =
-        |(room, plan): (&RoomType, &RatePlan)| Choice::new(plan.id, format!("{}: {}", room.name, plan.name));
+    let on_sale = desk.rate_choices(|room, plan| room.active && plan.active);
     let none = Choice::new("", text!(context.locale, "desk-none"));
-    form.offer("/lines/rate", [none].into_iter().chain(rates(&desk.hotel).map(choice)));
+    form.offer("/lines/rate", [none].into_iter().chain(on_sale));
     let typed = form.read(fields);
     let lines = (0..form.value.lines.len()).map(|row| format!("/lines/{row}/children"));
     for path in lines.chain(["/children".to_owned()]) {
