@@ -24,11 +24,11 @@ struct InvoiceFilter {
 
 #[derive(Serialize)]
 struct InvoicesPage {
-    invoices: Vec<InvoiceRow>,
+    rows: Vec<InvoiceRow>,
     only_open: bool,
     is_disabled: bool,
     /// The `before` of the next page.
-    older: Option<u64>,
+    next: Option<u64>,
 }
 template!(InvoicesPage, "desk/invoices.html");
 
@@ -77,10 +77,10 @@ pub(super) async fn list(mut context: PageContext, fields: Fields) -> Result<Res
         ..row(&context, &desk, status)
     };
     let page = InvoicesPage {
-        invoices: invoices.iter().take(PAGE).map(named).collect(),
+        rows: invoices.iter().take(PAGE).map(named).collect(),
         only_open,
         is_disabled: desk.hotel.invoicing.disabled,
-        older: (invoices.len() > PAGE).then(|| invoices[PAGE - 1].invoice.content.sequence),
+        next: (invoices.len() > PAGE).then(|| invoices[PAGE - 1].invoice.content.sequence),
     };
     let title = text!(context.locale, "desk-invoices");
     desk.show(&mut context, Section::Invoices, &title, &page)
