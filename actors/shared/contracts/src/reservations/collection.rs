@@ -96,7 +96,7 @@ pub struct RetryCharge {
 
 /// Waives [`Reservation::unpaid_fees`] by posting a negative fee to the folio, for staff.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(REFUNDS_WRITE))]
+#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(REFUNDS_WRITE), preview)]
 pub struct WaiveFees {
     pub reservation: ReservationId,
     /// Refused if the reservation has another version.

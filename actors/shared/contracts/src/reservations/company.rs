@@ -300,7 +300,7 @@ pub struct ListCompanies {
 /// commission rate applies. Once a company has been invoiced for the reservation, it cannot be replaced until
 /// that invoice is cancelled, although `pays` can still change.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(DESK_WRITE))]
+#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(DESK_WRITE), preview)]
 pub struct SetCompany {
     pub reservation: ReservationId,
     pub company: Option<CompanyId>,

@@ -61,7 +61,7 @@ pub enum DeskAction {
 /// If one action on several stays changed charges of the whole booking, such as a discount, it is undone for
 /// all of those stays together.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(DESK_WRITE))]
+#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(DESK_WRITE), preview)]
 pub struct Undo {
     pub reservation: ReservationId,
     /// The number of the stay. `None`: all stays for which it is possible now.

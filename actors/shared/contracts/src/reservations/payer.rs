@@ -72,7 +72,7 @@ text_form!(PaidBy, Self, Shape::line(1, 64), Code::new("not-listed"), Self::Book
 /// Payments do not move, so the original payer is owed any amount paid for these charges: see
 /// [`Folio::withheld`](super::Folio::withheld).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(BILLING_WRITE))]
+#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(BILLING_WRITE), preview)]
 pub struct MoveLines {
     pub reservation: ReservationId,
     /// At most [`NAMED_LINES_MAX`]. A charge that was moved before can be identified by any of its numbers.
@@ -86,7 +86,7 @@ pub struct MoveLines {
 /// two new lines share its amount, its taxes and its discounts. A night or an extra gets a [`FolioItem::Share`] for another payer, and
 /// keeps its discounts. No sum of the whole folio changes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(BILLING_WRITE))]
+#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(BILLING_WRITE), preview)]
 pub struct SplitLine {
     pub reservation: ReservationId,
     /// A charge that was moved before can be identified by any of its numbers.
@@ -101,7 +101,7 @@ pub struct SplitLine {
 
 /// Sets the payers of new charges.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
-#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(BILLING_WRITE))]
+#[request(reply = Reservation, on = self.reservation, access = crate::any_of!(BILLING_WRITE), preview)]
 pub struct SetRouting {
     pub reservation: ReservationId,
     pub routing: Routing,

@@ -19,7 +19,7 @@ pub const LINE_REFERENCE_CHARS_MAX: usize = 100;
 /// guests; the front desk can also post before arrival and after departure. A cancelled or no-show stay
 /// cannot be charged.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
-#[request(reply = PostedLine, on = self.reservation, access = crate::any_of!(FOLIO_WRITE))]
+#[request(reply = PostedLine, on = self.reservation, access = crate::any_of!(FOLIO_WRITE), preview)]
 pub struct PostLine {
     pub reservation: ReservationId,
     pub line: NewLine,
@@ -54,6 +54,12 @@ impl NewLine {
 pub struct PostedLine {
     pub reservation: Reservation,
     pub number: u32,
+}
+
+impl From<PostedLine> for Reservation {
+    fn from(posted: PostedLine) -> Self {
+        posted.reservation
+    }
 }
 
 /// A line to post. Amounts are positive, in minor units, with their tax.
@@ -96,7 +102,7 @@ pub struct GetFolioLine {
 
 /// Reverses a line that [is reversible](super::FolioLine::is_reversible), and returns the reversing line. Repeating it changes nothing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
-#[request(reply = PostedLine, on = self.reservation, access = crate::any_of!(FOLIO_WRITE))]
+#[request(reply = PostedLine, on = self.reservation, access = crate::any_of!(FOLIO_WRITE), preview)]
 pub struct ReverseLine {
     pub reservation: ReservationId,
     /// The line number. A charge that was moved to another payer can be identified by any of its numbers.

@@ -22,7 +22,7 @@ pub enum WriteOffKind {
 ///
 /// A write-off never becomes credit. If 100 is written off and 40 arrives after all, the write-off is replaced by one of 60.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request, Personal)]
-#[request(reply = PostedLine, on = self.reservation, access = crate::any_of!(REFUNDS_WRITE))]
+#[request(reply = PostedLine, on = self.reservation, access = crate::any_of!(REFUNDS_WRITE), preview)]
 pub struct WriteOff {
     pub reservation: ReservationId,
     /// Positive, and at most the amount that the payer owes. For [`WriteOffKind::Rounding`] it can be a part of their credit instead.
