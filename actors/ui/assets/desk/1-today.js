@@ -7,18 +7,22 @@
   result.setAttribute("aria-live", "polite");
   work.after(result);
 
-  // The focus stays in the same row of its list, or goes to the row that has taken its place.
+  // The list and the position of the row of the last action.
+  let list, index;
+
+  // Returns the first control of that row, or of the row that has taken its place. It gets the focus if the lists had it.
   function replaceLists(page) {
     const focused = work.contains(document.activeElement) ? document.activeElement : null;
-    const [row, list] = [focused?.closest("li"), focused?.closest("section[id]")?.id];
-    const index = row ? [...row.parentElement.children].indexOf(row) : 0;
+    const row = focused?.closest("li");
+    if (focused) [list, index] = [focused.closest("section[id]")?.id, row ? [...row.parentElement.children].indexOf(row) : 0];
     for (const { id } of work.querySelectorAll("details[open]")) page.getElementById(id)?.setAttribute("open", "");
     const top = scrollY;
     work.replaceChildren(...page.getElementById("work").childNodes);
     scrollTo({ top, behavior: "instant" });
-    if (!focused) return;
     const rows = [...(document.getElementById(list)?.querySelectorAll("li") ?? [])];
-    (rows[index] ?? rows.at(-1) ?? work).querySelector("a, button")?.focus({ preventScroll: true });
+    const next = (rows[index] ?? rows.at(-1) ?? work).querySelector("a, button");
+    if (focused) next?.focus({ preventScroll: true });
+    return next;
   }
 
   function show(notices) {
@@ -26,18 +30,21 @@
     result.replaceChildren(...notices);
   }
 
-  const fail = (textContent) => show([Object.assign(document.createElement("p"), { className: "notice failed", textContent })]);
+  function fail(textContent) {
+    show([Object.assign(document.createElement("p"), { className: "notice failed", textContent })]);
+    announce(result.firstElementChild, document.activeElement);
+  }
 
   async function load(url, body) {
     const answer = await fetch(url, body && { method: "POST", body });
-    const page = new DOMParser().parseFromString(await answer.text(), "text/html");
+    const page = await dialogs.parse(answer);
     if (!answer.ok) return fail(page.querySelector("main p")?.textContent ?? work.dataset.offline);
     if (body) show(page.querySelectorAll("main > .notice[role=status]"));
     if (page.getElementById("work")) {
       // An open panel may show the booking that has changed.
       if (body) document.body.dispatchEvent(new CustomEvent("chart-changed"));
-      replaceLists(page);
-      return body && result.querySelector(".failed")?.focus();
+      const next = replaceLists(page);
+      return body && result.firstElementChild && announce(result.firstElementChild, next);
     }
     // The action needs a decision on the booking, or the user has to sign in.
     const link = Object.assign(document.createElement("a"), { href: answer.url });
@@ -61,6 +68,7 @@
     event.preventDefault();
     if (sending.has(form)) return;
     sending.add(form);
+    form.closest("dialog")?.close();
     // A field named "action" hides the property.
     await enqueue(form.getAttribute("action"), new URLSearchParams(new FormData(form, event.submitter)));
     sending.delete(form);

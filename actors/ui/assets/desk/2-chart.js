@@ -1,4 +1,4 @@
-// The tape chart: moves, extends, swaps and creates stays by pointer, finger or keyboard, and follows changes. Its dialog shows the
+// The tape chart: moves, extends, swaps and creates stays by pointer, finger or keyboard, and follows changes. The dialog shows the
 // forms of the pages that do the same without this script.
 (() => {
   "use strict";
@@ -10,7 +10,7 @@
   const GRIP_PIXELS = { mouse: 14, finger: 28 };
   // A drag this near to an edge scrolls the chart.
   const SCROLL_PIXELS = 24;
-  const [dialog, result] = ["chart-dialog", "chart-result"].map((id) => document.getElementById(id));
+  const [dialog, result] = [dialogs.frame, document.getElementById("chart-result")];
   const make = (tag, properties) => Object.assign(document.createElement(tag), properties);
   const desk = chart.dataset.chart;
   let today = Number(chart.dataset.today);
@@ -65,7 +65,7 @@
 
   const isBusy = () => chart.ariaBusy === "true";
   const notice = (tone, textContent) => { const box = make("div", { className: `notice ${tone}` }); box.append(make("p", { textContent })); return box; };
-  const parse = async (answer) => new DOMParser().parseFromString(await answer.text(), "text/html");
+  const { parse } = dialogs;
   async function read(address, body) {
     const answer = await fetch(address, body && { method: "POST", body: new URLSearchParams(body) });
     return [answer, await parse(answer)];
@@ -85,8 +85,8 @@
         dialog.close();
         cancel();
         await update();
-        report(page.querySelector("main .notice[role=status]"));
         if (!document.activeElement.matches(`a.stay[href="${path}"]`)) chart.querySelector(`a.stay[href="${path}"]`)?.focus({ preventScroll: true });
+        report(page.querySelector("main .notice[role=status]"));
         document.body.dispatchEvent(new CustomEvent("chart-changed"));
         return true;
       } else {
@@ -94,9 +94,7 @@
         location.assign(path.startsWith(desk) || answer.url.includes("again=") ? answer.url : location.href);
       }
     } catch {
-      const failure = Object.assign(notice("failed", result.dataset.failed), { role: "alert", tabIndex: -1 });
-      dialog.querySelector("[role=alert]")?.remove();
-      if (dialog.open) { dialog.lastElementChild.prepend(failure); failure.focus(); } else { cancel(); report(failure); }
+      if (dialog.open) dialogs.fail(dialog, result.dataset.failed); else { cancel(); report(notice("failed", result.dataset.failed)); }
     } finally {
       chart.ariaBusy = null;
     }
@@ -104,30 +102,20 @@
   }
 
   function showForm(page) {
-    const form = page.querySelector("main [name=once]").form;
-    form.querySelectorAll("noscript").forEach((part) => part.remove());
-    dialog.querySelector("h2").textContent = page.querySelector("h1").textContent;
-    dialog.lastElementChild.replaceChildren(...[...page.querySelectorAll("main [role=alert]")].filter((alert) => !form.contains(alert)), form);
-    htmx.process(form);
-    if (!dialog.open) dialog.showModal();
-    (dialog.querySelector("[role=alert][tabindex]") ?? form.querySelector(".button:not(.second, .quiet)"))?.focus();
+    if (!page.querySelector("main [name=once]")) throw new Error("the page has no form");
+    dialogs.showPage(page, (address, form, button) => ask(address, form && new FormData(form, button)));
+    // The drag has filled in the form.
+    if (!dialog.querySelector("[autofocus]")) dialog.querySelector("form .button:not(.second, .quiet)")?.focus();
     document.dispatchEvent(new CustomEvent("chart-form-shown"));
   }
-  dialog.lastElementChild.addEventListener("submit", (event) => {
-    if (event.submitter?.matches("[data-leave]")) return;
-    event.preventDefault();
-    ask(event.target.action, new FormData(event.target, event.submitter));
-  });
-  dialog.addEventListener("click", (event) => {
-    const link = event.target.closest("a");
-    if (link) { event.preventDefault(); ask(link.href); }
-  });
-  dialog.addEventListener("close", () => { dialog.lastElementChild.replaceChildren(); cancel(); });
+  dialog.addEventListener("close", cancel);
 
   function report(box) {
     if (!box) return;
-    box.append(make("button", { className: "button small quiet", textContent: result.dataset.close, onclick: () => { box.remove(); chart.focus({ preventScroll: true }); } }));
+    const next = chart.contains(document.activeElement) ? document.activeElement : chart;
+    box.append(make("button", { className: "button small quiet", textContent: result.dataset.close, onclick: () => { box.remove(); (next.isConnected ? next : chart).focus({ preventScroll: true }); } }));
     result.replaceChildren(box);
+    announce(box, next);
   }
 
   async function move({ bar, row, from, start }, link) {
@@ -146,7 +134,7 @@
     const { bar, row, from, until, start } = plan;
     const [room, overlaps] = [row.dataset.room, isTaken(plan)];
     if (!bar) return ask(`${desk}/new?${new URLSearchParams({ room, check_in: date(from), check_out: date(until) })}`);
-    const link = { stay: bar.dataset.stayNumber, in_dialog: 1 };
+    const link = { stay: bar.dataset.stayNumber };
     if (from === start.from && until === start.until) return move(plan, link);
     const [query, parts] = [new URLSearchParams(link), partsOf(bar)];
     const [first, last] = [Math.min(...parts.map((part) => Number(part.dataset.from))), Math.max(...parts.map((part) => Number(part.dataset.until)))];
@@ -154,7 +142,7 @@
     if (until !== start.until) query.set("check_out", date(last + until - start.until));
     if (room && !overlaps && (row !== start.row || (from !== start.from && parts.length === 1))) query.set("room", room);
     await ask(`${bar.href}/change?${query}`);
-    if (overlaps && dialog.open) dialog.lastElementChild.prepend(notice("heed", dialog.dataset.overlap));
+    if (overlaps && dialog.open) dialog.lastElementChild.prepend(notice("heed", result.dataset.overlap));
   }
 
   // `press` is a finger that may still turn out to tap or to scroll.

@@ -6,14 +6,14 @@
   if (!panel) return;
   const body = panel.querySelector(".panel-body"), pageLink = panel.querySelector("[data-page]");
   const isBookingPage = Boolean(main.querySelector("#booking"));
-  // A booking, and those of its forms that need no page of their own. The card form loads the bank's script.
+  // A booking, and those of its forms that the dialog shows. The card form loads the bank's script.
   const BOOKING = /^\/desk\/\w+\/bookings\/\w+$/;
-  const FORM = /^\/desk\/\w+\/bookings\/\w+\/(move|change|rooms\/\w+|guest|departure|cancel|invoice|message)$/;
+  const FORM = /^\/desk\/\w+\/bookings\/\w+\/(move|change|price|rooms\/\w+|guest|company|portal|departure|cancel|invoice|message)$/;
   const all = (root, selector) => [...root.querySelectorAll(selector)];
   const scroller = (root) => (root === panel ? body : document.scrollingElement);
   const rootOf = (element) => (body.contains(element) ? panel : element.closest("#booking, .outcome")?.closest("main, #panel"));
-  // The link that has opened the panel, the state of the booking while one of its forms is shown, and the number of the last request.
-  let opener, left, latest = 0;
+  // The link that has opened the panel, and the number of the last request.
+  let opener, latest = 0;
   // The articles that were clicked while a form was under way, each with its room.
   const waiting = [];
   let closesAfter = false;
@@ -31,19 +31,21 @@
 
   // Returns a function that gives a new rendering the input, focus and scroll position of this one. The form that was `sent` starts afresh.
   function remember(root, sent) {
-    // A form in the panel loses the focus if it is drawn anew while it is being sent.
-    const active = root === main && !panel.hidden && !main.contains(document.activeElement) ? opener : document.activeElement;
+    // Closing a dialog returns the focus to its menu. One that was opened during the request is opened again.
+    const dialog = root.querySelector("dialog[open]"), unsent = dialog?.contains(sent ?? null) ? null : dialog?.id;
+    for (const one of [dialog, dialogs.frame]) one?.close();
+    const active = document.activeElement;
     // If the control is gone, the focus stays as near to it as possible.
-    const near = root.contains(active) ? [active, active.closest("details")?.firstElementChild, active.closest("section[id]"), root.querySelector("#booking")] : [];
+    const near = root.contains(active) ? [active, active.closest("section[id]"), root.querySelector("#booking")] : [];
     const places = near.filter(Boolean).map((element) => [keyOf(element), element.getBoundingClientRect().top]);
     const fields = all(root, ":is(input, select, textarea)[id]").filter((field) => field.form !== sent || "keep" in field.dataset);
     const typed = fields.map((field) => [field.id, initial(field), field.value]).filter(([, before, value]) => value !== before);
-    const unfolded = all(root, "details[open]").filter((details) => !details.contains(sent ?? null)).map((details) => keyOf(details.firstElementChild));
+    const unfolded = all(root, "details[open]").filter((details) => !details.closest("dialog")).map((details) => keyOf(details.firstElementChild));
     const tab = root.querySelector(".anchor-tabs > [aria-current]")?.hash, { scrollTop } = scroller(root);
     const { scrollTop: linesTop, childElementCount: count } = root.querySelector("#bill-lines") ?? {};
     return () => {
       showTab(root, tab);
-      if (!root.querySelector("details[open]")) for (const key of unfolded) find(root, key)?.parentElement.setAttribute("open", "");
+      for (const key of unfolded) find(root, key)?.parentElement.setAttribute("open", "");
       for (const [id, before, value] of typed) {
         const field = find(root, id);
         if (field && initial(field) === before) field.value = value;
@@ -57,8 +59,10 @@
         if (element.tabIndex < 0) element.tabIndex = -1;
         element.focus({ preventScroll: true });
         // A second click must find the same button, also if a warning has appeared above it.
-        return scroller(root).scrollBy({ top: element.getBoundingClientRect().top - top, behavior: "instant" });
+        scroller(root).scrollBy({ top: element.getBoundingClientRect().top - top, behavior: "instant" });
+        break;
       }
+      if (unsent) find(root, unsent)?.setAttribute("open", "");
     };
   }
 
@@ -72,7 +76,12 @@
     if (!outcome.querySelector(".failed, .heed")) timer = setTimeout(() => outcome.classList.remove("is-recent"), 6000);
   }
 
-  const fail = (root, textContent) => report(root, [Object.assign(document.createElement("p"), { className: "notice failed", textContent })]);
+  function fail(root, textContent) {
+    const dialog = document.querySelector("dialog.action[open]");
+    if (dialog) return dialogs.fail(dialog, textContent);
+    report(root, [Object.assign(document.createElement("p"), { className: "notice failed", textContent })]);
+    announce(root.querySelector(".outcome > *"), document.activeElement);
+  }
 
   function close() {
     const hadFocus = panel.contains(document.activeElement);
@@ -96,23 +105,20 @@
     window.htmx?.process(body);
   }
 
-  // Shows the `main` of a response: a booking where the booking is, and a form in the panel.
-  function show(content, url, { sent, isNew, hash }) {
-    const booking = content.querySelector("#booking"), root = booking && isBookingPage ? main : panel;
-    const restore = isNew ? null : root.querySelector("#booking") ? remember(root, sent) : left;
-    left = restore;
+  // Shows the booking in the `main` of a response.
+  function show(root, content, url, { sent, isNew, hash }) {
+    const booking = content.querySelector("#booking"), restore = isNew ? null : remember(root, sent);
     report(root, all(content, ":scope > .notice[role=status]"));
     // The other parameters are those of one action.
-    if (booking) url.search = new URLSearchParams([...url.searchParams].filter(([name]) => name === "payer"));
+    url.search = new URLSearchParams([...url.searchParams].filter(([name]) => name === "payer"));
     if (root === main) {
-      if (!panel.hidden) close();
       for (const notice of all(main, ":scope > .notice[role=status]")) notice.remove();
       main.querySelector("#booking").replaceWith(booking);
       history.replaceState(null, "", url + location.hash);
     } else {
-      fillPanel(content, booking || !sent ? url : pageLink.href);
+      fillPanel(content, url);
     }
-    if (booking && restore) {
+    if (restore) {
       restore();
     } else {
       body.scrollTop = 0;
@@ -120,9 +126,32 @@
       showTab(root, hash);
       if (hash) find(root, hash.slice(1))?.scrollIntoView({ block: "nearest" });
     }
+    const message = root.querySelector(".outcome > *"), refused = root.querySelector("dialog[open]");
+    const same = message?.matches(".failed") && sent && find(root, sent.closest("dialog")?.id)?.closest("dialog");
+    if (refused) return dialogs.open(refused);
+    if (same) return showRefusal(same, sent, message);
     // The invoice is printed next.
-    if (sent?.querySelector("[value=with-invoice]")) all(root, "#invoices li > div > a").at(-1)?.focus();
-    root.querySelector("[aria-invalid], [role=alert], .outcome > .failed")?.focus();
+    const next = (sent?.querySelector("[value=with-invoice]") && all(root, "#invoices li > div > a").at(-1)) || document.activeElement;
+    // An article is often clicked again.
+    if (message && !(sent?.matches(".articles") && message.matches(":not(.failed, .heed)"))) announce(message, next);
+    root.querySelector("#booking [role=alert]")?.focus();
+  }
+
+  // A refusal that came as a message goes into the new rendering of the dialog, with the input that was sent.
+  function showRefusal(dialog, sent, message) {
+    for (const field of all(sent, "[id][name]")) find(dialog, field.id).value = field.value;
+    dialogs.open(dialog);
+    dialogs.fail(dialog, message.textContent);
+    message.remove();
+  }
+
+  // Shows a form that is a page. If an action has led there, the booking behind it has changed.
+  function showForm(root, page, hasChanged) {
+    const send = (address, sent, button) => root.ariaBusy || load(root, address, { sent, button });
+    dialogs.showPage(page, send);
+    const reload = () => root.querySelector("#booking") === stale && load(root, root === panel ? pageLink.href : location.href);
+    const stale = root.querySelector("#booking");
+    if (hasChanged) dialogs.frame.addEventListener("close", reload, { once: true });
   }
 
   // `options` has the form that is `sent` with its `button`, or else whether the panel `isNew`, and the `hash` to show.
@@ -133,15 +162,16 @@
     let isDone = false;
     try {
       const response = await fetch(address, sent && { method: "POST", body: fields }), url = new URL(response.url);
-      const page = new DOMParser().parseFromString(await response.text(), "text/html"), content = page.querySelector("main");
+      const page = await dialogs.parse(response), content = page.querySelector("main");
       if (sent && response.redirected) document.body.dispatchEvent(new CustomEvent("booking-changed"));
       if (number !== latest) return;
       // Nothing was done, because it needs a new sign-in. The notice of that is shown once, so the browser has to get it itself.
       if (sent && url.searchParams.has("again")) { sent.dataset.plain = ""; return sent.requestSubmit(button); }
-      if (page.getElementById("panel") && (BOOKING.test(url.pathname) || FORM.test(url.pathname))) show(content, url, options);
+      if (content.querySelector("#booking")) show(root, content, url, options);
+      else if (page.getElementById("panel") && FORM.test(url.pathname)) showForm(root, page, sent && response.redirected);
       else if (!sent || response.redirected) return location.assign(url);
       else fail(root, all(content, "h1, h1 ~ p").map((part) => part.textContent).join(" · "));
-      isDone = response.ok && !root.querySelector(".outcome .failed, [role=alert]");
+      isDone = response.ok && !root.querySelector(".outcome .failed, [role=alert], dialog[open] [aria-invalid]");
     } catch {
       if (number !== latest) return;
       if (options.isNew) return location.assign(address);
@@ -180,8 +210,14 @@
 
   document.addEventListener("submit", (event) => {
     const form = event.target, root = rootOf(form);
-    if (!root || event.defaultPrevented || "plain" in form.dataset || form.getAttribute("method") !== "post") return;
+    if (!root || event.defaultPrevented || "plain" in form.dataset) return;
     event.preventDefault();
+    if (form.getAttribute("method") === "get") {
+      dialogs.leave(event.submitter);
+      // After the request that is under way, whose answer would be lost.
+      const open = () => (root.ariaBusy ? setTimeout(open, 50) : load(root, `${form.getAttribute("action")}?${new URLSearchParams(new FormData(form))}`));
+      return open();
+    }
     if (root.ariaBusy) {
       // Two clicks on an article are two of it, however fast the answer is. Any other form is sent once.
       const button = event.submitter;
@@ -189,8 +225,7 @@
       return;
     }
     // Fields named `action` and `method` hide these properties of a form.
-    const address = event.submitter?.getAttribute("formaction") ?? form.getAttribute("action");
-    load(root, address, { sent: form, button: event.submitter });
+    load(root, form.getAttribute("action"), { sent: form, button: event.submitter });
   });
 
   document.addEventListener("click", (event) => {
@@ -200,7 +235,7 @@
     if (link.matches(".anchor-tabs > a")) {
       showTab(root, link.hash);
       if (root === main) history.replaceState(null, "", link.hash);
-    } else if (root === panel ? BOOKING.test(link.pathname) || FORM.test(link.pathname) : root && link.pathname === location.pathname) {
+    } else if (root === panel ? BOOKING.test(link.pathname) : root && link.pathname === location.pathname) {
       load(root, link.href);
     } else if ("panel" in link.dataset && matchMedia("(min-width: 64rem)").matches) {
       opener = link;
@@ -216,13 +251,13 @@
   addEventListener("beforeunload", (event) => { if (waiting.length) event.preventDefault(); });
   panel.querySelector("[data-close]").addEventListener("click", dismiss);
   document.addEventListener("keydown", (event) => {
-    if (event.key === "Escape" && !panel.hidden && !event.target.closest("dialog, .bar")) dismiss();
+    if (event.key === "Escape" && !panel.hidden && !event.target.closest(".bar") && !document.querySelector("dialog[open], :popover-open")) dismiss();
   });
   document.body.addEventListener("chart-changed", () => {
     if (panel.querySelector("#booking") && !panel.ariaBusy) load(panel, pageLink.href);
   });
   document.addEventListener("change", ({ target }) => {
-    if (target.id === "payment-invoice") target.form.elements.amount.value = target.selectedOptions[0].dataset.amount;
+    if (target.matches("#money select[name=invoice]")) target.form.elements.amount.value = target.selectedOptions[0].dataset.amount;
   });
   // Back can restore a page that was left during a request.
   addEventListener("pageshow", (event) => event.persisted && abandon());

@@ -6,14 +6,14 @@ use contracts::reservations::{
     StayState, TimelineEvent, Undo,
 };
 use domain::{Date, Money};
-use input::{Input, Int, Text};
+use input::{Input, Text};
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::booking::{MinorUnits, Opened, Posted, StayNumber, departure, final_invoice};
+use super::booking::{MinorUnits, Opened, Posted, StayNumber, Version, departure, final_invoice, preview};
 use super::frame::Desk;
 use super::words;
-use crate::kit::{Locale, PageContext, PageError, format, text};
+use crate::kit::{Form, Locale, PageContext, PageError, format, text};
 
 /// The value of the field `action` of a form whose page has shown the warnings.
 pub(super) const ANYWAY: &str = "anyway";
@@ -79,7 +79,7 @@ struct Pressed {
     #[input(Option<MinorUnits>)]
     fee: Option<i64>,
     /// That of the booking on that page.
-    #[input(Option<Int<1, { u32::MAX as i64 }>>)]
+    #[input(Option<Version>)]
     version: Option<u32>,
 }
 
@@ -87,7 +87,17 @@ struct Pressed {
 #[handler]
 pub(super) async fn act(Posted(opened): Posted) -> Result<Response, PageError> {
     let wanted = ALL.into_iter().find(|action| opened.context.path().ends_with(name(*action)));
-    let Pressed { stay, back, action, fee, version: expect } = opened.button()?;
+    let pressed = opened.entered(&mut Form::<Pressed>::new(&opened.context))?;
+    let Pressed { stay, back, action, fee, version: expect } = pressed.ok_or(PageError::BadRequest)?;
+    let reservation = opened.reservation.id;
+    let absence = NoShow { reservation, stay, expect };
+    let undone = ALL.into_iter().find(|one| name(*one) == action);
+    let undoing = undone.map(|action| Undo { reservation, stay, expect, action });
+    match wanted {
+        _ if !opened.is_refresh() => {}
+        Some(DeskAction::NoShow) => return preview::show(opened, Some(absence)).await,
+        _ => return preview::show(opened, undoing).await,
+    }
     let Opened { context, desk, reservation: before, .. } = &opened;
     let booking = opened.href();
     let own = stay.map(|stay| format!("stay={stay}")).unwrap_or_default();
@@ -111,18 +121,14 @@ pub(super) async fn act(Posted(opened): Posted) -> Result<Response, PageError> {
         }
     }
     let call = &desk.call;
-    let reservation = before.id;
     let result = match wanted {
         Some(DeskAction::CheckIn) => context.attempt(call, CheckIn { reservation, stay, expect }).await?,
-        Some(DeskAction::NoShow) => context.attempt(call, NoShow { reservation, stay, expect }).await?,
+        Some(DeskAction::NoShow) => context.attempt(call, absence).await?,
         Some(DeskAction::CheckOut) => {
             let penalty = fee.map(|fee| Money::new(fee, before.currency));
             context.attempt(call, CheckOut { reservation, stay, penalty, keep_price, expect }).await?
         }
-        None => {
-            let action = ALL.into_iter().find(|one| name(*one) == action).ok_or(PageError::BadRequest)?;
-            context.attempt(call, Undo { reservation, stay, expect, action }).await?
-        }
+        None => context.attempt(call, undoing.ok_or(PageError::BadRequest)?).await?,
     };
     // Only the booking offers the ways to go on after an overstay.
     let is_overstayed = matches!(result, Err(Refusal::Overstayed { .. }));

@@ -1,4 +1,4 @@
-//! One booking for staff, on one screen: its rooms, its bill, and its history. Forms that need more than a line have pages of their own.
+//! One booking for staff, on one screen: its rooms, its bill, and its history. Its actions are dialogs, of which the larger ones are pages too.
 
 mod bill;
 mod cancel;
@@ -21,6 +21,7 @@ pub(super) mod next;
 mod opened;
 pub(super) mod portal;
 mod postings;
+pub(super) mod preview;
 mod price;
 mod printed_bill;
 mod refunds;
@@ -34,9 +35,7 @@ pub(super) use opened::{Opened, Posted};
 
 use contracts::channels::{ChannelPayment, ChannelTouristTax};
 use contracts::payments::ListReservationPayments;
-use contracts::reservations::{
-    BookingNumber, DeskAction, NoShow, Payer, Reservation, Source, Status, Stay, booking_path,
-};
+use contracts::reservations::{BookingNumber, Payer, Reservation, Source, Status, Stay, booking_path};
 use domain::{Currency, Date};
 use edge::{get, get_and_post};
 use input::Int;
@@ -45,7 +44,7 @@ use serde::Serialize;
 
 use self::bill::Bill;
 use self::opened::Link;
-use super::{actions, words};
+use super::words;
 use crate::kit::{Locale, PageError, format, template, text};
 use crate::parts::prose::invoice_text;
 use crate::parts::view::{HotelView, StaySummary};
@@ -54,6 +53,8 @@ use crate::parts::view::{HotelView, StaySummary};
 pub(super) type StayNumber = Int<1, 65_535>;
 /// An amount that a page has shown, and that its form passes on without formatting.
 pub(super) type MinorUnits = Int<0, { i64::MAX }>;
+/// The version of a booking in a form.
+pub(super) type Version = Int<1, { u32::MAX as i64 }>;
 
 /// Adds the pages and the buttons of a booking to the routes of the desk.
 pub(super) fn add_to(routes: Route) -> Route {
@@ -90,8 +91,6 @@ struct BookingPage<'a> {
     of_block: Option<(String, String)>,
     next: next::NextActions,
     reinstate: corrections::Reinstatement,
-    /// The result of a no-show of the rooms that are due.
-    no_show: Option<String>,
     invoice_notes: final_invoice::InvoiceNotes,
     rooms: Vec<rooms::RoomRow<'a>>,
     requests: Option<&'a str>,
@@ -120,7 +119,7 @@ struct Head {
     number: String,
     source: String,
     portal_number: Option<String>,
-    /// The key of the label of the link that sets the portal.
+    /// The key of the label of the action that sets the portal.
     set_portal: Option<&'static str>,
     balance_label: &'static str,
     balance: i64,
@@ -173,7 +172,6 @@ async fn show(opened: Opened) -> Result<Response, PageError> {
         of_block: super::blocks::link(context, desk, reservation).await?,
         next: actions.of_booking(fields.has("done").then_some(opened.link()?.stay)),
         reinstate: corrections::reinstatement(&opened).await,
-        no_show: no_show(&opened).await,
         invoice_notes: final_invoice::notes(&opened).await?,
         rooms: rooms::rows(&actions),
         requests: reservation.booker.requests.as_deref(),
@@ -189,12 +187,6 @@ async fn show(opened: Opened) -> Result<Response, PageError> {
     };
     let title = guest_texts::guest_name(context.locale, &reservation.booker.guest.name);
     opened.show(&title, &page)
-}
-
-async fn no_show(opened: &Opened) -> Option<String> {
-    actions::due(opened, DeskAction::NoShow, None).first()?;
-    let after = opened.preview(NoShow::all(opened.reservation.id)).await.ok()?;
-    Some(opened.summary(&after, 0))
 }
 
 fn head(opened: &Opened) -> Head {

@@ -111,18 +111,14 @@ pub(super) struct Row {
     reason: Option<String>,
     by: Option<String>,
     amount: String,
-    is_charge: bool,
-    /// It moves only with its charges.
-    is_discount: bool,
+    /// A discount moves only with its charges.
+    can_move: bool,
     is_invoiced: bool,
     is_moved: bool,
     is_split: bool,
     /// The payer from whom all its lines have moved here, and that payer's name.
     moved_from: Option<(String, String)>,
-    /// A charge is reversed with one click.
     can_reverse: bool,
-    /// Of a discount, a waiver, a share or a write-off: the form that reverses it, with a reason.
-    reversal: Option<FormView>,
     parts: Vec<Row>,
 }
 
@@ -338,9 +334,12 @@ impl<'a> Bill<'a> {
         let former = self.former_payer(number, first);
         let former =
             former.filter(|_| lines.iter().all(|(own, line)| self.former_payer(*own, line) == former));
-        let is_incidental = first.item.is_incidental();
-        let may_reverse =
-            if first.item.is_share() { self.desk.role.may(scope::BILLING_WRITE) } else { self.may_refund() };
+        let is_invoiced = reservation.invoice_of_line(number).is_some();
+        let may_reverse = match &first.item {
+            item if item.is_incidental() => first.by.is_some() && self.can_bill(),
+            item if item.is_share() => self.desk.role.may(scope::BILLING_WRITE),
+            _ => self.may_refund(),
+        };
         Row {
             value: lines.iter().map(|(number, _)| number.to_string()).collect::<Vec<_>>().join(","),
             room: first.stay.filter(|_| has_rooms).map(|stay| self.name_of(Payer::Guest(stay))),
@@ -349,16 +348,13 @@ impl<'a> Bill<'a> {
             reason: first.reason.clone(),
             by: first.by.as_ref().and_then(|by| self.names.get(by)).cloned(),
             amount: self.price(lines.iter().map(|(_, line)| line.amount).sum()),
-            is_charge: first.item.is_charge(),
-            is_discount: !first.reduces.is_empty(),
+            can_move: self.can_bill() && first.item.is_charge() && first.reduces.is_empty() && !is_invoiced,
             reduces: self.reduced_by(first),
-            is_invoiced: reservation.invoice_of_line(number).is_some(),
+            is_invoiced,
             is_moved: first.is_moved_away(),
             is_split: first.is_split_away(),
             moved_from: former.map(|payer| (payer.to_string(), self.name_of(payer))),
-            can_reverse: first.is_reversible() && is_incidental && first.by.is_some(),
-            reversal: (first.is_reversible() && !is_incidental && may_reverse)
-                .then(|| corrections::reversal_form(&self.context, number)),
+            can_reverse: first.is_reversible() && may_reverse,
             parts,
         }
     }

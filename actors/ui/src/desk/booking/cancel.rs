@@ -36,8 +36,8 @@ enum Keep {
 struct CancelPage {
     link: Link,
     form: FormView,
-    /// The results without a fee and with that of the policy.
-    results: [String; 2],
+    /// The results without a fee, with that of the policy, and with another amount if one is typed.
+    results: Vec<String>,
     /// The refund without a fee.
     refund: i64,
     fee: i64,
@@ -78,17 +78,20 @@ pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
     } else {
         reservation.penalty_at(now)
     };
-    let with_fee = match or_refusal(preview(&opened, link.stay, fee).await)? {
-        Ok(after) => opened.summary(&after, summary::refund(&after)),
-        Err(refusal) => words::refusal(context, &refusal),
-    };
+    let mut results = vec![opened.summary(&after, refund)];
+    for kept in [Some(fee), form.value.amount].into_iter().flatten() {
+        results.push(match or_refusal(preview(&opened, link.stay, kept).await)? {
+            Ok(after) => opened.summary(&after, summary::refund(&after)),
+            Err(refusal) => words::refusal(context, &refusal),
+        });
+    }
     form.fill("/fee", fee.to_string());
     let action = if link.stay.is_some() { "desk-cancel-room" } else { "desk-cancel-booking" };
     let title = opened.title(action, link.stay).await?;
     let page = CancelPage {
         link,
         form: form.view(),
-        results: [opened.summary(&after, refund), with_fee],
+        results,
         refund,
         fee,
         currency: reservation.currency,

@@ -15,7 +15,7 @@ use poem::{Response, Route, handler};
 use protocol::Timestamp;
 use serde::Serialize;
 
-use super::{Opened, Posted};
+use super::{Opened, Posted, preview};
 use crate::desk::words;
 use crate::kit::{Form, PageError, format, text};
 use crate::parts::terms;
@@ -175,7 +175,11 @@ async fn charge_again(opened: Opened) -> Result<Response, PageError> {
 
 #[handler]
 async fn waive(Posted(opened): Posted) -> Result<Response, PageError> {
-    let waived = opened.call(WaiveFees { reservation: opened.reservation.id, expect: None }).await;
+    let command = WaiveFees { reservation: opened.reservation.id, expect: opened.shown_version() };
+    if opened.is_refresh() {
+        return preview::show(opened, Some(command)).await;
+    }
+    let waived = opened.call(command).await;
     opened.report(waived.map(|_| text!(opened.locale(), "desk-fee-waived")))
 }
 

@@ -7,7 +7,7 @@ use poem::{Response, handler};
 use serde::Serialize;
 
 use super::bill::Bill;
-use super::{Link, Opened};
+use super::{Link, Opened, preview};
 use crate::desk::companies::{self, account::commission_rate};
 use crate::kit::form::Choice;
 use crate::kit::{Form, FormView, Locale, PageError, template, text};
@@ -91,22 +91,25 @@ pub(super) async fn choose(opened: Opened) -> Result<Response, PageError> {
         "/pays",
         [usual].into_iter().chain(CompanyPays::ALL.map(|one| Choice::new(one.as_str(), pays(locale, one)))),
     );
-    if let Some(chosen) = opened.submitted(&mut form)? {
-        let command = SetCompany {
-            reservation: reservation.id,
-            company: chosen.company_id,
-            pays: chosen.pays,
-            expect: form.opened_with(),
-        };
-        if opened.send(&mut form, command).await?.is_some() {
-            let is_invoiced = reservation.valid_invoices().next().is_some()
-                || reservation.valid_company_invoices().next().is_some();
-            return Ok(if is_invoiced {
-                opened.back("heed", text!(locale, "desk-company-set-with-invoice"))
-            } else {
-                opened.back("", text!(locale, "desk-company-set"))
-            });
-        }
+    let command = opened.entered(&mut form)?.map(|Chosen { company_id: company, pays }| SetCompany {
+        reservation: reservation.id,
+        company,
+        pays,
+        expect: form.opened_with(),
+    });
+    if opened.is_refresh() {
+        return preview::show(opened, command).await;
+    }
+    if let Some(command) = command
+        && opened.send(&mut form, command).await?.is_some()
+    {
+        let is_invoiced = reservation.valid_invoices().next().is_some()
+            || reservation.valid_company_invoices().next().is_some();
+        return Ok(if is_invoiced {
+            opened.back("heed", text!(locale, "desk-company-set-with-invoice"))
+        } else {
+            opened.back("", text!(locale, "desk-company-set"))
+        });
     }
     let title = opened.title("desk-company", None).await?;
     let new_company = desk.href(&format!("/companies/new?booking={}", reservation.id));

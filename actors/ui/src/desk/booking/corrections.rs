@@ -14,10 +14,10 @@ use serde::Serialize;
 
 use super::bill::Bill;
 use super::postings::with_credit;
-use super::{Opened, Posted, StayNumber};
+use super::{Opened, Posted, StayNumber, preview};
 use crate::desk::{actions, words};
 use crate::kit::form::Choice;
-use crate::kit::{Form, FormView, PageContext, PageError, text};
+use crate::kit::{Form, FormView, PageError, text};
 
 /// The most cancelled rooms whose reinstatement the page of a booking previews.
 const PREVIEWS_MAX: usize = 5;
@@ -104,11 +104,6 @@ pub(super) fn split_form(bill: &Bill<'_>, payers: Vec<Choice>) -> Option<SplitVi
     Some(SplitView { form: bill.restored("split", &mut form) })
 }
 
-pub(super) fn reversal_form(context: &PageContext, line: u32) -> FormView {
-    Form::showing(context, Reversal { line, why: ReasonInput { reason: None } })
-        .view_for(format!("reverse-{line}"))
-}
-
 #[derive(Serialize)]
 pub(super) struct Reinstatement {
     /// For the whole booking, with its result.
@@ -150,39 +145,39 @@ pub(super) async fn reinstatement(opened: &Opened) -> Reinstatement {
 
 #[handler]
 async fn write_off(opened: Opened) -> Result<Response, PageError> {
-    let tab = opened.tab()?;
+    let Reservation { id: reservation, currency, .. } = opened.reservation;
+    let (payer, expect) = (Some(opened.tab()?.payer), opened.shown_version());
     let mut form = Form::<WriteOffInput>::new(&opened.context);
-    let mut done = None;
-    if let Some(WriteOffInput { amount, kind, why: ReasonInput { reason } }) = opened.submitted(&mut form)? {
-        let amount = Money::new(amount, opened.reservation.currency);
-        let reservation = opened.reservation.id;
-        let request = WriteOff { reservation, amount, kind, reason, payer: Some(tab.payer), expect: None };
-        let notice = text!(opened.locale(), "desk-bill-written-off", amount = opened.price(amount.amount));
-        done = opened.send(&mut form, request).await?.map(|_| notice);
-    }
-    Ok(opened.back_to_tab(&tab, done, "write-off", &form))
+    let command = opened.entered(&mut form)?.map(|WriteOffInput { amount, kind, why }| {
+        let amount = Money::new(amount, currency);
+        WriteOff { reservation, amount, kind, reason: why.reason, payer, expect }
+    });
+    let notice = text!(opened.locale(), "desk-bill-written-off", amount = opened.price(form.value.amount));
+    preview::answer(opened, ("write-off", &mut *form), command, |_, _| notice).await
 }
 
 #[handler]
 async fn split(opened: Opened) -> Result<Response, PageError> {
-    let tab = opened.tab()?;
+    let (reservation, own, expect) = (opened.reservation.id, opened.tab()?.payer, opened.shown_version());
     let mut form = Form::<Split>::new(&opened.context);
-    let mut after = None;
-    if let Some(Split { line, amount, to }) = opened.submitted(&mut form)? {
-        let payer = Some(to).filter(|to| *to != tab.payer);
-        let request = SplitLine { reservation: opened.reservation.id, line, amount, payer, expect: None };
-        after = opened.send(&mut form, request).await?;
-    }
-    let done = after.map(|after| with_credit(&opened, &after, "desk-bill-split-done"));
-    Ok(opened.back_to_tab(&tab, done, "split", &form))
+    let command = opened.entered(&mut form)?.map(|Split { line, amount, to }| {
+        let payer = Some(to).filter(|to| *to != own);
+        SplitLine { reservation, line, amount, payer, expect }
+    });
+    preview::answer(opened, ("split", &mut *form), command, with_credit("desk-bill-split-done")).await
 }
 
 #[handler]
 async fn reverse(Posted(opened): Posted) -> Result<Response, PageError> {
-    let Reversal { line, why: ReasonInput { reason } } = opened.button()?;
+    let reversal = opened.entered(&mut Form::<Reversal>::new(&opened.context))?;
+    let Reversal { line, why: ReasonInput { reason } } = reversal.ok_or(PageError::BadRequest)?;
     let back = opened.tab_href(opened.tab()?.payer);
-    let request = ReverseLine { reservation: opened.reservation.id, line, reason, expect: None };
-    let after = opened.call(request).await.map(|posted| posted.reservation);
+    let expect = opened.shown_version();
+    let command = ReverseLine { reservation: opened.reservation.id, line, reason, expect };
+    if opened.is_refresh() {
+        return preview::show(opened, Some(command)).await;
+    }
+    let after = opened.call(command).await.map(|posted| posted.reservation);
     opened.report_at(after.map(|after| opened.notice("desk-line-reversed", &after, 0)), &back)
 }
 

@@ -1,4 +1,4 @@
-//! The cost of a change of stay, of a price or of further rooms, from the preview of its command.
+//! The cost of an action, such as a change of stay, of a price or of further rooms, from the preview of its command.
 
 use contracts::reservations::{AddStays, ChangeStay, ChangedReservation, Quote, Refusal, Reservation};
 use domain::RoomId;
@@ -23,7 +23,8 @@ impl Cost {
     pub async fn of_new_rooms(opened: &Opened, quote: Quote) -> Result<Self, Failure<Refusal>> {
         let Reservation { id: reservation, version, .. } = opened.reservation;
         let command = AddStays { reservation, quote, guest_names: Vec::new(), expect: Some(version) };
-        Ok(Self::new(opened, &opened.preview(command).await?))
+        let after = opened.preview(command).await?;
+        Ok(Self::new(opened, &after, summary::refund(&after)))
     }
 
     pub async fn of_change(opened: &Opened, command: ChangeStay) -> Result<Self, Failure<Refusal>> {
@@ -34,7 +35,7 @@ impl Cost {
         let prices: Vec<i64> = changed.nights_with_rooms().map(|(_, price)| price).collect();
         let mut stays = after.stays.clone();
         stays.retain(|stay| quote.changed_parts().any(|part| part.part_number == stay.part_number));
-        let mut cost = Self::new(opened, &after);
+        let mut cost = Self::new(opened, &after, summary::refund(&after));
         cost.nights = Some(night_prices(context.locale, &prices, changed));
         cost.warnings.extend(free_nights(context.locale, stays.iter().flat_map(|stay| &stay.nights)));
         // A bar that was dragged to another door gets that one.
@@ -44,14 +45,15 @@ impl Cost {
         Ok(cost)
     }
 
-    fn new(opened: &Opened, after: &Reservation) -> Self {
+    /// `refund` is that of a change.
+    pub fn new(opened: &Opened, after: &Reservation, refund: i64) -> Self {
         let locale = opened.locale();
         let difference = match summary::bill_total(after) - summary::bill_total(&opened.reservation) {
             0 => text!(locale, "desk-same-price"),
             more @ 1.. => format!("+ {}", opened.price(more)),
             less => format!("− {}", opened.price(-less)),
         };
-        let sent = summary::sent_to_cards(after, summary::refund(after));
+        let sent = summary::sent_to_cards(after, refund);
         let deferred = opened.reservation.deferred_refund().min(sent);
         let sooner = (deferred > 0).then(|| {
             let [refund, deferred] = [sent, deferred].map(|amount| opened.price(amount));
@@ -59,7 +61,7 @@ impl Cost {
         });
         Self {
             difference,
-            summary: opened.summary(after, summary::refund(after)),
+            summary: opened.summary(after, refund),
             nights: None,
             warnings: Vec::from_iter(sooner),
         }

@@ -29,6 +29,7 @@ pub(super) fn add_to(routes: Route) -> Route {
 /// The tab.
 #[derive(Serialize)]
 pub(super) struct Mails<'a> {
+    is_shown: bool,
     /// The oldest first.
     sent: Vec<Sent<'a>>,
     can_write: bool,
@@ -75,6 +76,7 @@ pub(super) fn view<'a>(opened: &'a Opened, payments: &[Payment]) -> Mails<'a> {
         "desk-keys-send"
     };
     Mails {
+        is_shown: opened.fields.has("mails"),
         sent,
         has_unsent: reservation.correspondence.has_unsent_mail,
         keys: has_keys.then_some(keys),
@@ -159,7 +161,7 @@ async fn change_language(opened: Opened) -> Result<Response, PageError> {
     let details = DetailsChange { language: Some(language), ..DetailsChange::default() };
     let command = UpdateReservation { details, ..UpdateReservation::new(opened.reservation.id) };
     let done = opened.call(command).await.map(|_| text!(opened.locale(), "desk-mail-language-changed"));
-    opened.report_at(done, &format!("{}#mails", opened.href()))
+    opened.report_at(done, &opened.mails_href())
 }
 
 #[derive(Clone, Input)]
@@ -212,7 +214,7 @@ async fn write_message(opened: Opened) -> Result<Response, PageError> {
         let command =
             SendMessage { reservation: reservation.id, to: Some(to), subject, text, invoice, expect: None };
         if form.send(context, &desk.call, command).await?.is_some() {
-            return Ok(opened.redirect_with(&format!("{}#mails", opened.href()), tone, done));
+            return Ok(opened.redirect_with(&opened.mails_href(), tone, done));
         }
     }
     let action = if attached.is_some() { "desk-mail-send-invoice" } else { "desk-mail-write" };

@@ -11,7 +11,7 @@ use poem::{FromRequest, Request, RequestBody, Response};
 use protocol::{Contract, Variant};
 use serde::Serialize;
 
-use super::StayNumber;
+use super::{StayNumber, Version};
 use crate::desk::frame::{Desk, Section};
 use crate::desk::words;
 use crate::kit::form::FormState;
@@ -37,9 +37,6 @@ pub(in crate::desk) struct Posted(pub Opened);
 pub(super) struct Link {
     #[input(Option<StayNumber>)]
     pub stay: Option<u16>,
-    /// Whether the dialog of the tape chart shows the form.
-    #[input(default)]
-    in_dialog: bool,
     #[input(skip)]
     booking: String,
 }
@@ -84,6 +81,11 @@ impl Opened {
         self.desk.href(&format!("/bookings/{}", self.reservation.id))
     }
 
+    /// The address that shows the tab of the mails. A redirect with a message has no fragment.
+    pub(super) fn mails_href(&self) -> String {
+        self.href() + "?mails=1"
+    }
+
     /// The address of a payer's tab.
     pub fn tab_href(&self, payer: Payer) -> String {
         self.href() + &super::bill::query(payer)
@@ -123,6 +125,21 @@ impl Opened {
         form.submitted(&self.context, &self.fields)
     }
 
+    /// The same, but a valid form has its value also if it asks for its [preview](super::preview).
+    pub fn entered<T: Record + Clone>(&self, form: &mut Form<T>) -> Result<Option<T>, PageError> {
+        let submitted = self.submitted(form)?;
+        Ok(if self.is_refresh() { form.read(&self.fields) } else { submitted })
+    }
+
+    pub fn is_refresh(&self) -> bool {
+        self.context.is_posted() && self.fields.has("refresh")
+    }
+
+    /// The version of the booking whose preview the form has shown.
+    pub(super) fn shown_version(&self) -> Option<u32> {
+        self.fields.one::<Version, u32>("version")
+    }
+
     /// As [`Form::of_button`].
     pub fn button<T: Record + Clone>(&self) -> Result<T, PageError> {
         Form::of_button(&self.context, &self.fields)
@@ -160,13 +177,19 @@ impl Opened {
         form: &mut FormState,
         result: Result<T, Failure<Refusal>>,
     ) -> Result<Option<T>, PageError> {
+        let locale = self.locale();
         match result {
-            Err(Failure::Refused(refusal)) if refusal != Refusal::Changed => {
-                form.fail(text!(self.locale(), "form-failed"), words::refusal(&self.context, &refusal));
-                Ok(None)
+            Err(Failure::Refused(Refusal::Changed)) => {
+                form.conflict();
+                // A second post adds to the other change, and does not replace it.
+                form.fail(text!(locale, "form-conflict"), text!(locale, "desk-result-differs"));
             }
-            result => form.outcome(result),
+            Err(Failure::Refused(refusal)) => {
+                form.fail(text!(locale, "form-failed"), words::refusal(&self.context, &refusal));
+            }
+            result => return form.outcome(result),
         }
+        Ok(None)
     }
 }
 
@@ -221,6 +244,6 @@ impl Opened {
     pub fn report_mail(&self, result: Result<String, Failure<Refusal>>) -> Result<Response, PageError> {
         let Ok(sent) = result else { return self.report(result) };
         let (tone, notice) = words::mailed(&self.context, words::email(&self.reservation), sent);
-        Ok(self.back(tone, notice))
+        Ok(self.redirect_with(&self.mails_href(), tone, notice))
     }
 }

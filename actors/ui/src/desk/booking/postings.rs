@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use contracts::reservations::{
-    ChargeInput, DiscountInput, ExternalAmount, ListedItemInput, MoveLines, NewLine, PaidBy, Payer, PostLine,
-    Reservation, Routing, SetRouting, StayStatus, TaxWaiverInput,
+    ChargeInput, DiscountInput, ExternalAmount, FolioLine, ListedItemInput, MoveLines, NewLine, PaidBy,
+    Payer, PostLine, Reservation, Routing, SetRouting, StayStatus, TaxWaiverInput,
 };
 use domain::input::Amount;
 use edge::post;
@@ -13,7 +13,7 @@ use poem::{Response, Route, handler};
 use serde::Serialize;
 
 use super::bill::{self, Bill, MayBeTicked, Ticked};
-use super::{Opened, Posted, StayNumber, corrections};
+use super::{Opened, StayNumber, corrections, preview};
 use crate::kit::form::{Choice, FormState};
 use crate::kit::{Form, FormView, PageContext, PageError, format, text};
 
@@ -95,8 +95,7 @@ pub(super) struct Forms {
     /// Whether an article is a gift voucher or a tip.
     has_liabilities: bool,
     has_rooms: bool,
-    /// The payers to whom lines can move.
-    targets: Vec<Choice>,
+    moving: FormView,
     routing: FormView,
 }
 
@@ -160,6 +159,10 @@ pub(super) fn forms(bill: &Bill<'_>) -> Forms {
     for path in ["/rooms", "/others"] {
         routing.offer(path, paid_by.iter().cloned().chain(companies.clone()));
     }
+    let mut moving = Form::<LinesToMove>::new(context);
+    let is_movable = |(_, line): &(u32, &FolioLine)| line.payer == tab.payer && line.reduces.is_empty();
+    moving.offer("/lines", bill.choices(reservation.movable_lines().filter(is_movable).collect(), false));
+    moving.offer("/to", payers.iter().filter(|choice| choice.value != tab.payer.to_string()).cloned());
     let charges = bill.reducible();
     let can_discount = !charges.is_empty() && bill.may_refund();
     discount.offer("/lines", charges);
@@ -170,11 +173,11 @@ pub(super) fn forms(bill: &Bill<'_>) -> Forms {
         discount: can_discount.then(|| bill.restored("discount", &mut discount)),
         waiver: waiver(bill).filter(|_| bill.may_refund()),
         external: ExternalAmount::ALL.into_iter().filter_map(|kind| external(bill, kind)).collect(),
-        split: corrections::split_form(bill, payers.clone()),
+        split: corrections::split_form(bill, payers),
         has_liabilities: hotel.articles.iter().any(|article| article.liability.is_some()),
         has_rooms: reservation.stays.len() > 1,
-        targets: payers.into_iter().filter(|choice| choice.value != tab.payer.to_string()).collect(),
-        routing: routing.view_for("routing"),
+        moving: bill.restored("moving", &mut moving),
+        routing: bill.restored("routing", &mut routing),
     }
 }
 
@@ -244,68 +247,78 @@ async fn post_line(opened: Opened) -> Result<Response, PageError> {
     let mut waiver = Form::<NewWaiver>::new(context);
     let mut corrected = Form::<NewAmount>::new(context);
     let (new, form): (Option<(_, NewLine)>, &mut FormState) = match kind.as_str() {
-        "charge" => (opened.submitted(&mut charge)?.map(|new| (new.stay, new.charge.into())), &mut *charge),
-        "extra" => (opened.submitted(&mut extra)?.map(|new| (new.stay, new.item.into())), &mut *extra),
+        "charge" => (opened.entered(&mut charge)?.map(|new| (new.stay, new.charge.into())), &mut *charge),
+        "extra" => (opened.entered(&mut extra)?.map(|new| (new.stay, new.item.into())), &mut *extra),
         "discount" => {
             // Ticked charges go before the room.
             let line = |NewDiscount { stay, discount, lines }| {
                 (stay.filter(|_| lines.is_empty()), discount.on(bill::numbers(&lines)))
             };
-            (opened.submitted(&mut discount)?.map(line), &mut *discount)
+            (opened.entered(&mut discount)?.map(line), &mut *discount)
         }
-        "waiver" => (opened.submitted(&mut waiver)?.map(|new| (new.stay, new.waiver.into())), &mut *waiver),
+        "waiver" => (opened.entered(&mut waiver)?.map(|new| (new.stay, new.waiver.into())), &mut *waiver),
         name => {
             let kind = ExternalAmount::ALL.into_iter().find(|kind| kind.path_segment() == name);
             let kind = kind.ok_or(PageError::NotFound)?;
-            let new = opened.submitted(&mut corrected)?;
+            let new = opened.entered(&mut corrected)?;
             (new.map(|NewAmount { amount }| (None, NewLine::External { kind, amount })), &mut *corrected)
         }
     };
-    if let Some((stay, line)) = new {
-        let payer = Some(tab.payer).filter(|payer| *payer != Payer::Booker);
-        let request = PostLine { stay, payer, ..PostLine::new(opened.reservation.id, line) };
-        if let Some(posted) = opened.send(form, request).await? {
-            let payer = posted.reservation.folio.line(posted.number).map_or(tab.payer, |line| line.payer);
-            let done = opened.notice("desk-posted-to-folio", &posted.reservation, 0);
-            // The next article is usually for the same room.
-            let back = match stay.filter(|_| kind == "extra" && payer.stay().is_none()) {
-                Some(stay) => format!("{}?payer={payer}&post_to={stay}", opened.href()),
-                None => opened.tab_href(payer),
-            };
-            return Ok(opened.redirect_with(&back, "", done));
-        }
+    let payer = Some(tab.payer).filter(|payer| *payer != Payer::Booker);
+    let (reservation, expect) = (opened.reservation.id, opened.shown_version());
+    let command =
+        new.map(|(stay, line)| PostLine { stay, payer, expect, ..PostLine::new(reservation, line) });
+    if opened.is_refresh() {
+        return preview::show(opened, command).await;
+    }
+    if let Some(command @ PostLine { stay, .. }) = command
+        && let Some(posted) = opened.send(form, command).await?
+    {
+        let payer = posted.reservation.folio.line(posted.number).map_or(tab.payer, |line| line.payer);
+        let done = opened.notice("desk-posted-to-folio", &posted.reservation, 0);
+        // The next article is usually for the same room.
+        let back = match stay.filter(|_| kind == "extra" && payer.stay().is_none()) {
+            Some(stay) => format!("{}?payer={payer}&post_to={stay}", opened.href()),
+            None => opened.tab_href(payer),
+        };
+        return Ok(opened.redirect_with(&back, "", done));
     }
     Ok(opened.back_to_tab(&tab, None, &kind, form))
 }
 
 #[handler]
-async fn move_lines(Posted(opened): Posted) -> Result<Response, PageError> {
-    let back = opened.tab_href(opened.tab()?.payer);
-    let Some(LinesToMove { lines, to }) = opened.submitted(&mut Form::new(&opened.context))? else {
-        return Ok(opened.redirect_with(&back, "failed", text!(opened.locale(), "desk-bill-tick-lines")));
-    };
-    let lines = bill::numbers(&lines);
-    let request = MoveLines { reservation: opened.reservation.id, lines, payer: to, expect: None };
-    let moved = opened.call(request).await;
-    opened.report_at(moved.map(|after| with_credit(&opened, &after, "desk-bill-moved")), &back)
+async fn move_lines(opened: Opened) -> Result<Response, PageError> {
+    let (reservation, expect) = (opened.reservation.id, opened.shown_version());
+    let mut form = Form::<LinesToMove>::new(&opened.context);
+    let command = opened.entered(&mut form)?.map(|LinesToMove { lines, to: payer }| {
+        let lines = bill::numbers(&lines);
+        MoveLines { reservation, lines, payer, expect }
+    });
+    if !opened.fields.has("lines") {
+        form.explain("/lines", text!(opened.locale(), "desk-bill-tick-lines"));
+    }
+    preview::answer(opened, ("moving", &mut *form), command, with_credit("desk-bill-moved")).await
 }
 
 #[handler]
-async fn set_routing(Posted(opened): Posted) -> Result<Response, PageError> {
-    let NewRouting { rooms, others, moves_lines } = opened.button()?;
-    let routing = Routing { rooms, others };
-    let request = SetRouting { reservation: opened.reservation.id, routing, moves_lines, expect: None };
-    let done =
-        opened.call(request).await.map(|after| with_credit(&opened, &after, "desk-bill-routing-saved"));
-    opened.report(done)
+async fn set_routing(opened: Opened) -> Result<Response, PageError> {
+    let (reservation, expect) = (opened.reservation.id, opened.shown_version());
+    let mut form = Form::<NewRouting>::new(&opened.context);
+    let command = opened.entered(&mut form)?.map(|new| {
+        let routing = Routing { rooms: new.rooms, others: new.others };
+        SetRouting { reservation, routing, moves_lines: new.moves_lines, expect }
+    });
+    preview::answer(opened, ("routing", &mut *form), command, with_credit("desk-bill-routing-saved")).await
 }
 
-/// The message `done`, and the amount that was paid for lines that have moved.
-pub(super) fn with_credit(opened: &Opened, after: &Reservation, done: &str) -> String {
-    let locale = opened.locale();
-    let totals = after.totals();
-    let credit = (totals.overpaid - totals.refundable).min(totals.credit);
-    let amount = opened.price(credit);
-    let hint = (credit > 0).then(|| format!(" {}", text!(locale, "desk-bill-credit", amount = amount)));
-    text!(locale, done) + &hint.unwrap_or_default()
+/// The notice with the message `done`, and the amount that was paid for lines that have moved.
+pub(super) fn with_credit(done: &'static str) -> impl FnOnce(&Opened, &Reservation) -> String {
+    move |opened, after| {
+        let locale = opened.locale();
+        let totals = after.totals();
+        let credit = (totals.overpaid - totals.refundable).min(totals.credit);
+        let amount = opened.price(credit);
+        let hint = (credit > 0).then(|| format!(" {}", text!(locale, "desk-bill-credit", amount = amount)));
+        text!(locale, done) + &hint.unwrap_or_default()
+    }
 }
