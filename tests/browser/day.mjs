@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { arrive, browser, notice, shoot } from "./browser.mjs";
 import { save } from "./forms.mjs";
-import { card, mailed, navigate, operate } from "./steps.mjs";
+import { card, choose, mailed, navigate, operate } from "./steps.mjs";
 
 const { PROFILE, SERVER_URL } = process.env;
 
@@ -162,11 +162,11 @@ export async function day() {
   await rico.page.goto(walkIn);
   await rico.page.getByRole("button", { name: "Check in", exact: true }).click();
   await rico.notice("Walter Walk-in is checked in.");
-  await rico.page.getByRole("link", { name: "Change the stay" }).click();
+  await choose(rico.page.locator(".booking-top"), "Change the stay");
   await rico.page.locator("#f-check_out").fill(plusDays(today, 3));
   await rico.page.locator(".choice:has(:checked) .total", { hasText: /\+ .*120/ }).waitFor();
   await rico.page.getByRole("button", { name: "Change the stay" }).click();
-  await rico.page.waitForURL((url) => !url.pathname.endsWith("/change"));
+  await rico.notice("The stay has been changed.");
   await rico.page.goto(walkIn);
   await rico.page.getByText(/^To pay: .*120/).waitFor();
   await rico.page.getByLabel("Amount received").fill("20");
@@ -183,7 +183,7 @@ export async function day() {
   await navigate(rico.page, "Today");
   await check(rico.page, "today");
   await rico.page.goto(walkIn);
-  await rico.page.getByRole("link", { name: "Early departure" }).click();
+  await choose(rico.page.locator(".booking-top"), "Early departure");
   await rico.page.getByLabel(/No fee: .* to pay out at the desk/).check();
   await check(rico.page, "departure");
   await rico.page.getByRole("button", { name: "Check out early" }).click();
@@ -191,7 +191,7 @@ export async function day() {
 
   step("the guest who booked by phone is a no-show, and arrives after all");
   await rico.page.goto(phone);
-  await rico.page.getByRole("button", { name: "No-show", exact: true }).click();
+  await (await choose(rico.page.locator(".booking-top"), "No-show")).getByRole("button", { name: "No-show" }).click();
   await rico.notice("Nora Later is recorded as a no-show.");
   await rico.page.locator(".notice").getByRole("button", { name: "Undo" }).click();
   await rico.notice("Undone.");

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { arrive, browser, notice, shoot } from "./browser.mjs";
 import { save } from "./forms.mjs";
 import { newBooking } from "./new-booking.mjs";
-import { inDays, mailed, navigate } from "./steps.mjs";
+import { choose, inDays, mailed, navigate } from "./steps.mjs";
 
 const { ADMIN, SERVER_URL } = process.env;
 
@@ -62,7 +62,9 @@ export async function desk() {
   await arrival.getByRole("button", { name: /^Check in/ }).click();
   await notice(page, "Wanda Walk-in is checked in.");
   assert.equal(new URL(page.url()).search, "", "the list is updated in place");
-  assert.equal(await arrival.locator(":focus").count(), 1, "the focus stays in the row");
+  await page.locator(".notice:focus").waitFor();
+  for (const _ of ["Undo", "the row"]) await page.keyboard.press("Tab");
+  assert.equal(await arrival.locator(":focus").count(), 1, "Tab leads from the message back to the row");
   await check("today");
   await page.locator(".notice").getByRole("button", { name: "Undo" }).click();
   await notice(page, "Undone.");
@@ -73,10 +75,11 @@ export async function desk() {
   await page.waitForURL(/\/find/);
   await check("find");
   await page.locator("#found-bookings").getByRole("link", { name: "Wanda Walk-in" }).click();
-  await page.getByRole("link", { name: "Cancel the booking" }).click();
+  await choose(page.locator(".booking-top"), "Cancel the booking");
   await page.getByRole("button", { name: "Cancel the booking" }).click();
   await notice(page, "The booking has been cancelled.");
   await page.getByRole("button", { name: /^Pay out / }).click();
+  await page.getByRole("button", { name: "Paid out" }).click();
   await notice(page, "refunded.");
 
   await navigate(page, "Rates");

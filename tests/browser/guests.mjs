@@ -1,7 +1,7 @@
 // The rest of the inn's week: a walk-in at night, a family whose company pays the rooms, and a guest who never arrives.
 import assert from "node:assert/strict";
 import { arrive, browser, notice, shoot } from "./browser.mjs";
-import { download, mailed } from "./steps.mjs";
+import { choose, download, mailed } from "./steps.mjs";
 
 export async function guests(page, { desk, day, press, advance }) {
   const fill = async (where, values) => { for (const [label, value] of Object.entries(values)) await where.getByLabel(label).first().fill(value); };
@@ -49,7 +49,7 @@ export async function guests(page, { desk, day, press, advance }) {
 
   await advance(`${day(2)}T08:00:00Z`);
   await page.goto(never);
-  await press(page, "No-show");
+  await (await choose(page.locator(".booking-top"), "No-show")).getByRole("button", { name: "No-show" }).click();
   await page.locator("#folio li", { hasText: /No-show fee.*€200\.00/s }).waitFor();
 
   await advance(`${day(3)}T15:00:00Z`);
@@ -64,25 +64,26 @@ export async function guests(page, { desk, day, press, advance }) {
   await shoot(page, "desk-profile");
   await page.goto(family);
   await press(page, /^Check in/);
-  // A move is made beside the booking, which then shows it.
-  await page.locator("#stay-1").getByRole("link", { name: /^Move/ }).click();
+  await choose(page.locator("#stay-1"), "Move");
   await page.locator("#f-room").selectOption(await page.locator("#f-room option", { hasText: /^13:/ }).getAttribute("value"));
   await press(page, /^Move$/);
-  assert.equal(await page.locator(":focus").textContent(), "Move · Room 13");
-  await page.getByText("Post a charge").click();
-  await fill(page, { Description: "Minibar", "Price with tax": "12" });
+  assert.match(await page.locator(":focus").textContent(), /has room 13/);
+  await page.keyboard.press("Tab");
+  assert.equal(await page.locator(":focus").getAttribute("aria-label"), "Actions: Room 13");
+  await fill(await choose(page.locator("#folio"), "Post a charge"), { Description: "Minibar", "Price with tax": "12" });
   await press(page, "Post the charge");
 
   await advance(`${day(5)}T08:00:00Z`);
-  await page.getByRole("link", { name: "Write an invoice" }).click();
-  await page.getByLabel("Minibar").uncheck();
-  await fill(page, { "Company or person": "Nordwind AG", "VAT ID": "DE123456789", "Days to pay": "14" });
+  const invoice = await choose(page.locator("#invoices"), "Write an invoice");
+  await invoice.getByLabel("Minibar").uncheck();
+  await fill(invoice, { "Company or person": "Nordwind AG", "VAT ID": "DE123456789", "Days to pay": "14" });
   await shoot(page, "desk-invoice");
   await press(page, "Issue the invoice");
   await notice(page, /Invoice TEST-F-\d{6} has been issued\./);
   await download(page, /^TEST-F-\d{6}$/, "#invoices");
   assert.equal(await page.getByLabel("Amount received").inputValue(), "12");
   await press(page, "Paid in cash");
+  await choose(page.locator(".booking-top"), "Check out · 2 rooms");
   await press(page, /^Check out · 2 rooms$/);
   await shoot(page, "desk-split-bill");
   await page.keyboard.press("g");

@@ -8,6 +8,7 @@ import * as history from "./history.mjs";
 import * as live from "./live.mjs";
 import * as operator from "./operator.mjs";
 import { channelManager } from "./channel-manager.mjs";
+import { controls } from "./controls.mjs";
 import { day } from "./day.mjs";
 import { desk } from "./desk.mjs";
 import { family } from "./family.mjs";
@@ -25,7 +26,7 @@ import { wedding } from "./wedding.mjs";
 import { week } from "./week.mjs";
 
 const { SCREENSHOTS } = process.env;
-const journeys = { ...account, ...booking, ...history, ...live, ...operator, channelManager, day, desk, family, firstScreen, inn, mistakes, notices, oneForm, phone, reference, selling, site, tour, wedding, week };
+const journeys = { ...account, ...booking, ...history, ...live, ...operator, channelManager, controls, day, desk, family, firstScreen, inn, mistakes, notices, oneForm, phone, reference, selling, site, tour, wedding, week };
 
 const [, , name] = process.argv;
 try {

@@ -152,6 +152,11 @@ async fn a_receptionist_puts_mistakes_right() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_booking_has_one_kind_of_control_for_its_actions() {
+    play_in(TestServer::plan().hotels(vec![]), "controls", "").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_kind_of_message_is_in_view_and_has_the_focus() {
     play_in(TestServer::plan().hotels(vec![]), "notices", "").await;
 }

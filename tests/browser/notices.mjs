@@ -1,8 +1,8 @@
 // After an action, its message is in view and has the focus: on a phone, with and without JavaScript.
 import assert from "node:assert/strict";
-import { accessible, act, arrive, browser } from "./browser.mjs";
+import { accessible, arrive, browser } from "./browser.mjs";
 import { administrator, manager } from "./selling.mjs";
-import { card, inDays, who } from "./steps.mjs";
+import { card, choose, inDays, who } from "./steps.mjs";
 
 const { PROFILE, SERVER_URL } = process.env;
 const viewport = { width: 390, height: 664 };
@@ -35,7 +35,7 @@ async function seenAtField(page, id) {
 
 async function guest(page, hasScripts, hotel, api, day) {
   const stay = (from, nights) => `check_in=${inDays(day + from)}&check_out=${inDays(day + from + nights)}`;
-  const choose = async (query) => {
+  const toCheckout = async (query) => {
     await page.goto(`${SERVER_URL}/hotels/${hotel}?${query}#rooms`);
     await page.locator("button[name=offer]").first().click();
     await arrive(page, /\/checkout/);
@@ -65,7 +65,7 @@ async function guest(page, hasScripts, hotel, api, day) {
   await page.locator("button[name=offer]").first().waitFor();
 
   // The error of a field, and then the last room goes to somebody else.
-  await choose(stay(0, 2));
+  await toCheckout(stay(0, 2));
   await who(page, "late@guest");
   await pay("4242 4242 4242 4242", "pm_card_visa");
   await seenAtField(page, "f-email");
@@ -78,7 +78,7 @@ async function guest(page, hasScripts, hotel, api, day) {
   await seen(page, /sold out.*Nothing was charged/);
 
   // The failure of a form: a declined card.
-  await choose(stay(5, 2));
+  await toCheckout(stay(5, 2));
   await who(page, "late@guest.example");
   await pay("4000 0000 0000 0002", "pm_card_visa_chargeDeclined");
   await seen(page, /declined the card.*Nothing was charged/);
@@ -113,15 +113,33 @@ async function clerk(page, hasScripts, hotel, day) {
   await press("Book");
   await seen(page, "The booking for Carla Caller is confirmed.");
 
-  // With scripts, a booking changes in place. Its message is announced, and the focus stays for the next action.
-  const paid = page.getByRole("button", { name: "Paid in cash", exact: true });
+  // With scripts, a booking changes in place.
+  await press("Paid in cash");
+  await seen(page, "recorded as paid");
   if (hasScripts) {
-    await act(page, paid);
-    await inView(page.locator("[aria-live] > .notice", { hasText: "recorded as paid" }));
-  } else {
-    await paid.click();
-    await seen(page, "recorded as paid");
+    await page.keyboard.press("Tab");
+    assert.equal(await page.locator("#money :focus, #money:focus").count(), 1, "Tab leads back to the card");
   }
+
+  // A refused dialog is shown again. Without scripts, its preview is a page.
+  const discount = await choose(page.locator("#folio"), "Give a discount");
+  await discount.getByLabel("Reason").fill("Noise");
+  for (const amount of ["much", "20"]) {
+    await discount.getByLabel("Discount").fill(amount);
+    if (!hasScripts) await press("Preview");
+    await press("Post the discount");
+    if (amount === "20") break;
+    await seenAtField(page, "f-amount-discount");
+    assert.equal(await discount.getByLabel("Reason").inputValue(), "Noise");
+  }
+  await seen(page, "Posted to the folio. Bill total €180.00");
+
+  // The tab of an action stays.
+  await page.getByRole("link", { name: "Emails" }).click();
+  await choose(page.locator("#mails"), "Change language");
+  await press("Save");
+  await seen(page, "language was changed");
+  assert(await page.locator("#mails").isVisible());
 
   // A preview, and the save of a form at the end of a long page.
   await page.goto(`${desk}/rates?from=${inDays(day + 3)}`);

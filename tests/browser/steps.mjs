@@ -27,6 +27,17 @@ export async function navigate(page, name) {
   await Promise.all([page.waitForEvent("load"), link.click()]);
 }
 
+// Chooses an entry in the first menu of a card or a row of a booking. Returns its dialog.
+export async function choose(menu, entry) {
+  const page = menu.page();
+  await page.waitForLoadState();
+  await menu.getByRole("button", { name: /^Actions/ }).first().click();
+  await menu.locator(":popover-open").getByRole("button", { name: entry, exact: true }).click();
+  const dialog = page.getByRole("dialog");
+  await dialog.waitFor();
+  return dialog;
+}
+
 export async function search(page, city, days) {
   await page.goto(`${SERVER_URL}/`);
   const form = page.locator("form:has(#where)");

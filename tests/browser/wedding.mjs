@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { act, arrive, browser, notice, shoot } from "./browser.mjs";
 import { administrator, manager } from "./selling.mjs";
-import { confirmed, download, inDays, mailedCode, navigate } from "./steps.mjs";
+import { choose, confirmed, download, inDays, mailedCode, navigate } from "./steps.mjs";
 
 const { PROFILE, SERVER_URL } = process.env;
 
@@ -135,6 +135,8 @@ async function nextMorning(page) {
   await press(page, /^Check in/, row(page, /^Overdue arrivals/, "Lara Late"));
   await notice(page, "is checked in.");
   await press(page, /^No-show/, row(page, /^Overdue arrivals/, "Nils Never"));
+  await page.getByRole("dialog").getByText("Bill total €150.00").waitFor();
+  await press(page, "No-show", page.getByRole("dialog"));
   await notice(page, "Nils Never is recorded as a no-show.");
   await reads(page.getByRole("heading", { name: "Staying on" }).locator(".count"), "7");
   await follow(page, "Nils Never");
@@ -151,23 +153,16 @@ async function couplePays(page, amount) {
 async function leaveEarly(page) {
   await navigate(page, "Today");
   await follow(page, "Eve Early");
-  await follow(page, "Early departure", page.locator("#panel"));
+  await choose(page.locator(".booking-top"), "Early departure");
   await page.getByLabel("No fee: €0.00 billed to the company").check();
   await press(page, "Check out early");
   await notice(page, "Eve Early is checked out early.");
   await couplePays(page, "€200.00");
 }
 
-// Opens a form of the bill.
-async function unfold(page, title) {
-  const form = page.locator("#folio details", { has: page.getByText(title, { exact: true }) });
-  await form.getByText(title, { exact: true }).click();
-  return form;
-}
-
 // `room` is needed in a booking of several.
 async function postMinibar(page, price, room) {
-  const form = await unfold(page, "Post a charge");
+  const form = await choose(page.locator("#folio"), "Post a charge");
   if (room) await form.getByLabel("Room", { exact: true }).selectOption(room);
   await fill(form, { Description: "Minibar", "Price with tax": price });
   await press(page, "Post the charge");
@@ -189,7 +184,7 @@ async function lastMorning(page) {
   await payCash(page, "12.00");
 
   await openBooking(page, "Ben Baker");
-  const routing = await unfold(page, "Who pays");
+  const routing = await choose(page.locator("#folio"), "Who pays");
   await routing.getByLabel("Everything else is paid by").selectOption("The guest of each room");
   await press(page, "Save the payers");
   const minibars = [];

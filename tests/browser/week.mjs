@@ -35,6 +35,7 @@ async function depart(page) {
   await page.locator("[aria-busy=true]").first().waitFor({ state: "detached" });
   await press(page, "Invoice and check out");
   await notice(page, "Lena Leaving is checked out.");
+  assert.equal(await panel.locator(".notice:focus").count(), 1, "the message has the focus");
   await download(page, /^TEST-INV-/, "#invoices");
   assert.equal(page.url(), today);
   await press(page, /^Close$/);

@@ -72,7 +72,7 @@ async fn the_desk_shows_money_that_would_be_lost_or_forgotten() {
     inn.advance(34, 9).await;
     assert!(page(&today).await.contains("3 nights not on the folio"));
     assert!(send("check-out", &[("action", "anyway")]).await == booking);
-    assert!(page(&booking).await.contains(&format!("change?check_out={}", day(34))));
+    assert!(page(&booking).await.contains(&format!(r#"name="check_out" value="{}""#, day(34))));
     assert!(page(&format!("{booking}/change?check_out={}", day(34))).await.contains("+ PLN\u{a0}900.00"));
     inn.staff.post(&path(&booked, "check-out"), &json!({})).await.problem(409, "overstayed");
     send("check-out", &[("action", "keep-price")]).await;

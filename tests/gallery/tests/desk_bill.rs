@@ -61,15 +61,11 @@ async fn the_booker_pays_the_rooms_and_a_guest_the_minibar() {
 
     // A paid line moves, and its payer is refunded by staff.
     let path = "/move-lines?payer=guest-2";
-    // A line that has moved has a form with the same action, which moves it back.
-    let below_lines =
-        |body: &str| body[body.find(r#"<form class="inline" id="move-lines""#).unwrap()..].to_owned();
-    let page = submit(&mut browser, &below_lines(&page.body), path, &[("to", "booker")]).await;
+    let page = submit(&mut browser, &page.body, path, &[("to", "booker")]).await;
     assert!(page.has("Please tick at least one charge."), "{}", page.body);
     let found = site.reservation(party.id).await;
     let line = found.folio.standing().find(|(_, line)| line.item.is_incidental()).unwrap().0.to_string();
-    let page =
-        submit(&mut browser, &below_lines(&page.body), path, &[("to", "booker"), ("lines", &line)]).await;
+    let page = submit(&mut browser, &page.body, path, &[("to", "booker"), ("lines", &line)]).await;
     assert!(page.has("Nothing is refunded until") && page.has("(moved to another payer)"), "{}", page.body);
     submit(&mut browser, &page.body, "/refunds?payer=guest-2", &[]).await;
     assert_eq!(balance(Payer::Guest(2)).await, 0);

@@ -1,6 +1,6 @@
 //! The desk shows the result of an action first, and reports the same afterwards.
 
-use contracts::reservations::{Cancel, CancelRoom, CheckIn, CheckOut, Status};
+use contracts::reservations::{Cancel, CancelRoom, CheckIn, CheckOut, NewLine, Payer, PostLine, Status};
 use domain::Money;
 
 use crate::front_desk::{FrontDesk, assert_has, chosen_offer, euros, part};
@@ -106,10 +106,50 @@ async fn a_no_show_and_a_posting_say_what_the_bill_comes_to() {
     let total = format!("Posted to the folio. Bill total {}", euros(desk.bill(&booking).await));
     assert_has(&shown.body, &total);
 
+    let previewed = desk.submit(&shown.body, "/no-show", &[("refresh", "1")]).await;
     let page = desk.submit(&shown.body, "/no-show", &[]).await;
     let total = format!("Bill total {}", euros(desk.bill(&booking).await));
-    assert_has(&shown.body, &format!("After a no-show: {total}"));
+    assert_has(&previewed.body, &total);
     assert_has(&page.body, &format!("The rooms are on sale again. {total}"));
+}
+
+#[tokio::test]
+async fn each_change_of_a_bill_is_previewed_and_is_made_only_for_that_version() {
+    let mut desk = FrontDesk::with_party_in_house().await;
+    let id = desk.party.id;
+    let dinner = || NewLine::Charge { description: "Dinner".into(), amount: 900, tax: Default::default() };
+    let line = desk.site.as_administrator(PostLine::new(id, dinner())).await.number.to_string();
+    for (ending, typed) in [
+        ("/write-off", vec![("amount", "2"), ("kind", "bad_debt"), ("reason", "Disputed")]),
+        ("/post/discount", vec![("amount", "10")]),
+        ("/post/waiver", vec![("stay", "3"), ("reason", "Business trip")]),
+        ("/move-lines", vec![("lines", "1"), ("to", "guest-1")]),
+        ("/split", vec![("line", line.as_str()), ("amount", "4"), ("to", "guest-2")]),
+        ("/reverse", vec![]),
+        ("/routing", vec![("rooms", "booker"), ("others", "guests")]),
+    ] {
+        for is_outdated in [true, false] {
+            let page = desk.open_party("").await;
+            let before = desk.site.reservation(id).await;
+            let shown = desk.submit(&page.body, ending, &[&typed[..], &[("refresh", "1")]].concat()).await;
+            assert_eq!(desk.site.reservation(id).await, before, "{ending}");
+            if is_outdated {
+                let dinner = PostLine { stay: Some(3), ..PostLine::new(id, dinner()) };
+                desk.site.as_administrator(dinner).await;
+            }
+            let latest = desk.site.reservation(id).await;
+            let version = before.version.to_string();
+            assert_has(&shown.body, &format!("name=\"version\" value=\"{version}\""));
+            desk.submit(&page.body, ending, &[&typed[..], &[("version", &version)]].concat()).await;
+            let after = desk.site.reservation(id).await;
+            assert_eq!(after == latest, is_outdated, "{ending}");
+            if !is_outdated {
+                let [old, new] = [before, after].map(|one| euros(one.folio.balances()[&Payer::Booker].abs()));
+                assert_has(&shown.body.replace(['−', '-'], ""), &format!("{old} → {new}"));
+                assert_has(&shown.body, &format!("Bill total {}", euros(desk.bill(&desk.party).await)));
+            }
+        }
+    }
 }
 
 #[tokio::test]
@@ -128,7 +168,7 @@ async fn a_booking_and_a_room_are_reinstated_until_the_time_of_check_out() {
         let shown = desk.open(booking, "").await;
         let page = desk.submit(&shown.body, "/reinstate", &[typed]).await;
         let total = format!("Bill total {}", euros(desk.bill(booking).await));
-        assert_has(part(&shown, "id=\"reinstate\"", "</details>"), &total);
+        assert_has(part(&shown, "id=\"do-reinstate", "</dialog>"), &total);
         assert_has(&page.body, &format!("has been reinstated. {total}"));
     }
     desk.site.as_administrator(Cancel { reservation: booking.id, expect, penalty, refunds_at_day_end }).await;

@@ -101,7 +101,8 @@ async fn staff_writes_to_a_guest_in_their_language_and_mails_an_invoice_to_anoth
     let sent = mail(&site, "office@firm.example", &invoice.number);
     assert!(sent.pdf().is_some());
     check(&sent.text, &["As agreed."], &["key="]);
-    let present = ["ist hier.", "office@firm.example", ">Sent<", &path];
+    let entry = format!("name=\"invoice\" value=\"{}\"", invoice.id);
+    let present = ["ist hier.", "office@firm.example", ">Sent<", &entry];
     check(&open(&mut desk, &booking).await.body, &present, &["Being sent"]);
 }
 

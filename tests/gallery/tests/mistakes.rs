@@ -4,7 +4,7 @@ use contracts::reservations::{CashKind, CheckIn, NewLine, Payer, PostLine, Recor
 use domain::Percent;
 use gallery::STAFF_EMAIL;
 
-use crate::browser::Browser;
+use crate::browser::{Browser, Seen};
 use crate::desk_booking::{open, submit};
 use crate::site::Site;
 use crate::steps::sign_in;
@@ -22,6 +22,11 @@ async fn dinner(site: &Site) -> (Reservation, Browser, String, String) {
     let mut browser = site.browser();
     sign_in(&mut browser, STAFF_EMAIL, &booking).await;
     (party, browser, booking, number)
+}
+
+/// The page from the menu of the last line of its bill on.
+fn last_line(page: &Seen) -> &str {
+    page.body.rsplit_once("popovertarget=\"line-").unwrap().1
 }
 
 #[tokio::test]
@@ -99,7 +104,7 @@ async fn a_write_off_a_discount_and_a_split_are_taken_back() {
     let page = submit(&mut browser, &page.body, &write_off, &typed).await;
     assert!(page.has("<bdi>Left without paying</bdi>, by you"), "{}", page.body);
     assert_eq!(balance().await, 0);
-    let page = submit(&mut browser, &page.body, &reverse, &[("reason", "Came back")]).await;
+    let page = submit(&mut browser, last_line(&page), &reverse, &[("reason", "Came back")]).await;
     assert!(page.has("Came back"), "{}", page.body);
     assert_eq!(balance().await, 10_000);
 
@@ -107,13 +112,13 @@ async fn a_write_off_a_discount_and_a_split_are_taken_back() {
     assert!(page.has("Either an amount or a percentage"), "{}", page.body);
     let page = submit(&mut browser, &page.body, &discount, &[("amount", ""), ("lines", &line)]).await;
     assert_eq!(balance().await, 9_000);
-    let page = submit(&mut browser, &page.body, &reverse, &[]).await;
+    let page = submit(&mut browser, last_line(&page), &reverse, &[]).await;
 
     submit(&mut browser, &page.body, &split, &[("line", &line), ("amount", "40"), ("to", "booker")]).await;
     assert_eq!(balance().await, 6_000);
     let page = open(&mut browser, &booking).await;
     assert!(page.has("Move back"), "{}", page.body);
-    submit(&mut browser, &page.body, "/move-lines", &[]).await;
+    submit(&mut browser, page.body.split_once("Move back").unwrap().1, "/move-lines", &[]).await;
     assert_eq!(balance().await, 10_000);
 
     let cancelled = site.reservation(site.book(Status::Cancelled).await).await;
