@@ -56,6 +56,19 @@ function unfold() {
   return folded.length > 0;
 }
 
+// Opens one dialog of each kind.
+const dialogs = new Set();
+async function checkDialogs(path) {
+  for (const id of await page.evaluate(() => [...document.querySelectorAll("main dialog.action")].map((dialog) => dialog.id))) {
+    const kind = id.replace(/-[^-]*[_\d].*/, "");
+    if (dialogs.has(kind)) continue;
+    dialogs.add(kind);
+    await page.locator(`#${id}`).evaluate((dialog) => dialog.showModal());
+    await check(path, `, ${kind},`);
+    await page.keyboard.press("Escape");
+  }
+}
+
 async function visit(queue, isFollowed) {
   for (const path of queue) {
     const answer = await page.goto(`${SERVER_URL}${path}`).catch((error) => assert.match(error.message, /Download is starting/));
@@ -64,7 +77,11 @@ async function visit(queue, isFollowed) {
     if (answer.status() >= 500) faults.set(`status ${answer.status()} of ${path}`, kindOf(path));
     await check(path, "");
     if (await page.evaluate(unfold)) await check(path, ", unfolded,");
-    const links = await page.evaluate(() => [...document.links].filter((link) => link.origin === location.origin).map((link) => link.pathname + link.search));
+    await checkDialogs(path);
+    const links = await page.evaluate(() => [
+      ...[...document.links].filter((link) => link.origin === location.origin).map((link) => link.pathname + link.search),
+      ...[...document.querySelectorAll("#booking form[method=get]")].map((form) => `${form.getAttribute("action")}?${new URLSearchParams(new FormData(form))}`),
+    ]);
     for (const link of links.filter(isFollowed)) {
       if (kinds.has(kindOf(link)) || /^[^?]*\.|lang=|^\/(docs|operate)/.test(link)) continue;
       kinds.add(kindOf(link));

@@ -136,6 +136,7 @@ async function nextMorning(page) {
   await notice(page, "is checked in.");
   await press(page, /^No-show/, row(page, /^Overdue arrivals/, "Nils Never"));
   await page.getByRole("dialog").getByText("Bill total €150.00").waitFor();
+  await shoot(page, "wedding-no-show");
   await press(page, "No-show", page.getByRole("dialog"));
   await notice(page, "Nils Never is recorded as a no-show.");
   await reads(page.getByRole("heading", { name: "Staying on" }).locator(".count"), "7");
