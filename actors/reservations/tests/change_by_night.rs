@@ -134,7 +134,8 @@ fn a_change_at_the_desk_does_not_restore_free_cancellation() {
     change_hotel(&bench, |hotel| hotel.room_types[0].rate_plans[0].cancellation.free_until_hours = Some(0))
         .unwrap();
     let changed = change(&bench, &desk, &paid, nights(DAY, 3), 1).unwrap().reservation;
-    assert_eq!((changed.policy().free_until, changed.as_quote().penalty()), (None, 25_200));
+    let ended = Some(at("2026-12-23T14:00:00Z"));
+    assert_eq!((changed.policy().free_until, changed.as_quote().penalty()), (ended, 25_200));
     assert_eq!(changed.penalty_at(bench.now()), 21_000, "all that is paid");
 }
 

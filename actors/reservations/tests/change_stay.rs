@@ -367,7 +367,7 @@ fn after_free_cancellation_the_dates_are_fixed_and_what_is_given_up_costs_the_fe
     let policy = made.reservation.policy();
     assert_eq!(
         (policy.free_until, policy.penalty),
-        (None, domain::Penalty::Percent(80)),
+        (Some(at("2026-12-23T14:00:00Z")), domain::Penalty::Percent(80)),
         "no way around the fee"
     );
     check(&bench);

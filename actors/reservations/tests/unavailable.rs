@@ -148,6 +148,24 @@ fn a_change_that_only_more_flexible_rates_would_allow_says_so() {
 }
 
 #[test]
+fn a_booking_without_a_saved_card_is_not_changed_to_a_deposit() {
+    let (bench, ann) = (open(), user("ann"));
+    let paid = hold(&bench, &ann, quote(&bench, nights(DAY, 2), 1)).unwrap();
+    pay(&bench, &paid, 1);
+    change_hotel(&bench, |hotel| {
+        for room_type in &mut hotel.room_types {
+            room_type.rate_plans[0].active = false;
+            room_type.rate_plans[1].payment = crate::collection::DEPOSIT;
+        }
+    })
+    .unwrap();
+    let deposit = quote(&bench, nights(DAY, 3), 1);
+    assert!(crate::change_stay::change_to(&bench, &ann, &paid, deposit, None).is_err());
+    let longer = GetOffers { stay: nights(DAY, 3), ..GetOffers::as_booked(&paid, None) };
+    assert_eq!(worded(reason(&bench, &ann, longer)).0, "needs_saved_card");
+}
+
+#[test]
 fn a_room_has_its_hardest_reason_and_the_hotel_that_of_its_nearest_room() {
     let (bench, anyone) = (with_rules(&lengths(Some(4), None)), Principal::anonymous());
     set(&bench, 0, 1, CalendarChange { min_stay: Some(2), ..CalendarChange::default() });

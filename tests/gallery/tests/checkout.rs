@@ -128,7 +128,10 @@ async fn a_visitor_whose_network_holds_too_many_rooms_waits_and_keeps_what_was_t
     let refused = book(&mut browser, &checkout, "Ada Lovelace", "ada@guest.example", "pm_card_visa").await;
     let refused = browser.follow(&refused).await;
     assert_well_formed(&refused, "checkout of a visitor who waits");
-    assert!(refused.has("Too many unpaid rooms are held from your network") && refused.has("in 25 minutes."));
+    assert!(
+        refused.has("Too many rooms were recently held from your network") && refused.has("in 25 minutes.")
+    );
+    assert!(!refused.has("release"), "a hold that has ended unpaid goes on counting");
     assert!(refused.has("Ada Lovelace") && refused.has("ada@guest.example"));
     assert_eq!(site.bookings_made().await, 1, "nothing more was booked");
     // Once that room is paid for, the same form can be sent again.
@@ -153,7 +156,7 @@ async fn an_address_holds_a_limited_number_of_rooms_across_hotels() {
     for hotel in 0..15 {
         hold_four(hotel, [192, 0, 2, 1]).await;
     }
-    assert!(hold_four(15, [192, 0, 2, 1]).await.has("Too many unpaid rooms are held from your network"));
+    assert!(hold_four(15, [192, 0, 2, 1]).await.has("Too many rooms were recently held from your network"));
     assert_eq!(site.bookings_made().await, 15);
     hold_four(15, [192, 0, 2, 2]).await;
     assert_eq!(site.bookings_made().await, 16);

@@ -1,10 +1,12 @@
 //! After a guest's action, the part of her booking's page that reports it has the focus.
 
+use contracts::reservations::Status;
 use domain::PaymentDue;
 
 use crate::browser::Seen;
 use crate::desk_booking::{open, submit};
 use crate::going_live::{change, set_terms};
+use crate::guest_money::{choose_first, with_link};
 use crate::site::Site;
 use crate::steps::{book, mailed_code, pay, to_checkout};
 
@@ -27,6 +29,38 @@ async fn a_booking_and_its_cancellation_are_announced_once() {
     let page = open(&mut browser, &format!("{path}/cancel")).await;
     let page = submit(&mut browser, &page.body, "/cancel", &[]).await;
     assert!(focused(&page).contains("This booking is cancelled"), "{}", page.body);
+}
+
+#[tokio::test]
+async fn a_change_is_announced_with_its_payment() {
+    let site = Site::start().await;
+    let booking = site.reservation(site.book(Status::Confirmed).await).await;
+    let (mut browser, _) = with_link(&site, booking.id).await;
+    let later = booking.dates().check_out().plus_days(1);
+    let page = open(&mut browser, &format!("/bookings/{}/change?check_out={later}", booking.id)).await;
+    let page = choose_first(&mut browser, &page).await;
+    let paying = pay(&mut browser, &format!("/bookings/{}/pay", booking.id), &page, "pm_card_visa").await;
+    let paid = browser.follow(&paying).await;
+    let page = browser.follow(&paid).await;
+    let text = "Your booking has been changed. We have received your payment of €";
+    assert!(focused(&page).contains(text), "{}", page.body);
+}
+
+#[tokio::test]
+async fn a_guest_who_pays_for_an_expired_hold_reads_that_nothing_was_charged() {
+    let site = Site::start().await;
+    let mut browser = site.browser();
+    let checkout = to_checkout(&mut browser).await;
+    let sent = book(&mut browser, &checkout, "Ada", "ada@guest.example", "pm_card_visa_chargeDeclined").await;
+    let path = browser.follow(&sent).await.location;
+    let form = open(&mut browser, &path).await;
+    let hold = site.reservation(path.split('/').nth(2).unwrap().parse().unwrap()).await;
+    site.advance_hotel_clock(hold.hotel, hold.hold_expires_at().unwrap().plus_secs(1)).await;
+
+    let refused = pay(&mut browser, &path, &form, "pm_card_visa").await;
+    let page = browser.follow(&refused).await;
+    assert!(!page.has("If your payment arrives late"), "{}", page.body);
+    assert!(focused(&page).contains("Nothing was charged."), "{}", page.body);
 }
 
 #[tokio::test]

@@ -143,6 +143,7 @@ async fn a_guest_corrects_a_mistyped_address_three_times_at_most() {
         let page = submit(&mut browser, &form.body, "/email", &[("email", "ada@guest.example")]).await;
         assert!(page.has("Emails about this booking now go to ada@guest.example"), "{}", page.body);
         assert!(!page.has("contains your confirmation as a PDF"), "{}", page.body);
+        assert!(page.has("ada@guest.example. Your confirmation and receipts are not sent"), "{}", page.body);
     }
     let [mail] = &mails(&site, "ada@guest.example", "")[..] else { panic!("not one mail") };
     assert!(mail.text.contains(&site.tag(id).await) && !mail.text.contains("Lovelace"), "{}", mail.text);

@@ -8,7 +8,7 @@ use crate::desk_booking::{open, submit};
 use crate::site::Site;
 
 /// The text from the first `start` to the next `end`, with a space in place of tags.
-fn text_between(page: &Seen, start: &str, end: &str) -> String {
+pub fn text_between(page: &Seen, start: &str, end: &str) -> String {
     let (_, rest) = page.body.split_once(start).unwrap_or_else(|| panic!("no {start} in {}", page.body));
     let html = rest.split_once(end).unwrap().0;
     let texts = html.split('<').filter_map(|tag| Some(tag.split_once('>')?.1));

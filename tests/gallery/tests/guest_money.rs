@@ -1,12 +1,13 @@
 //! A guest's page, confirmation and mails describe the same money, and a change sells what it shows.
 
 use contracts::payments::{BankReport, BankReported, ListReservationPayments, RefundStatus, RequestRefund};
-use contracts::reservations::{Cancel, NoShow, RecordPayment, Status};
+use contracts::reservations::{Cancel, CheckIn, CheckOut, NoShow, RecordPayment, Status};
 use domain::{Currency, ExtraId, Money, ReservationId};
 use test_support::Mail;
 
 use crate::browser::{Browser, Seen};
 use crate::desk_booking::{open, submit};
+use crate::guest_amounts::text_between;
 use crate::site::Site;
 
 /// A new browser that has opened the booking with its link, and the booking's page.
@@ -36,7 +37,7 @@ async fn pdf(site: &Site, id: ReservationId) -> String {
 }
 
 /// Presses the first button among the offers of a change.
-async fn choose_first(browser: &mut Browser, page: &Seen) -> Seen {
+pub async fn choose_first(browser: &mut Browser, page: &Seen) -> Seen {
     let [offer, priced] = ["offer", "priced"].map(|name| page.hidden(name));
     submit(browser, &page.body, "/change", &[("offer", &offer), ("priced", &priced)]).await
 }
@@ -48,6 +49,87 @@ async fn fail_refunds(site: &Site, reservation: ReservationId) {
             let report = BankReport::Refund { refund: refund.id, status: RefundStatus::Failed };
             site.as_payments(BankReported { payment: payment.id, report }).await;
         }
+    }
+}
+
+/// The guest of a paid booking gives up its last night after free cancellation has ended. Returns the fee and the refund too.
+async fn shortened_late(site: &Site) -> (ReservationId, i64, i64) {
+    let booking = site.reservation(site.book(Status::Confirmed).await).await;
+    site.advance_hotel_clock(booking.hotel, booking.policy().guest_until.plus_secs(-30 * 3_600)).await;
+    let (mut browser, _) = with_link(site, booking.id).await;
+    let earlier = booking.dates().check_out().plus_days(-1);
+    let page = open(&mut browser, &format!("/bookings/{}/change?check_out={earlier}", booking.id)).await;
+    choose_first(&mut browser, &page).await;
+    let change = site.reservation(booking.id).await.changes.latest.unwrap();
+    assert!(change.penalty > 0 && change.refund > 0, "{change:?}");
+    (booking.id, change.penalty, change.refund)
+}
+
+async fn cancel_page(site: &Site, id: ReservationId) -> String {
+    let page = open(&mut with_link(site, id).await.0, &format!("/bookings/{id}/cancel")).await;
+    text_between(&page, "<main", "</main>")
+}
+
+#[tokio::test]
+async fn a_late_change_keeps_the_date_on_which_free_cancellation_ended() {
+    let site = Site::start().await;
+    let text = cancel_page(&site, shortened_late(&site).await.0).await;
+    assert!(text.contains("Free cancellation ended on Wed 19 Mar"), "{text}");
+}
+
+#[tokio::test]
+async fn the_fee_of_a_cancellation_has_no_earlier_fee_and_no_failed_refund() {
+    let site = Site::start().await;
+    let (id, earlier, failed) = shortened_late(&site).await;
+    let quote = site.reservation(id).await.fee_quote();
+    let (fee, refund) = (quote.penalty(), quote.total - quote.penalty());
+    let sums = |refund| {
+        let [earlier, fee, refund] = [earlier, fee, refund].map(euros);
+        format!("Earlier fees {earlier} The hotel keeps {fee} Your refund {refund}")
+    };
+    let text = cancel_page(&site, id).await;
+    assert!(text.contains(&sums(refund)), "{} is not in {text}", sums(refund));
+    fail_refunds(&site, id).await;
+    let text = cancel_page(&site, id).await;
+    assert!(text.contains(&sums(refund + failed)), "{} is not in {text}", sums(refund + failed));
+}
+
+#[tokio::test]
+async fn a_failed_refund_is_a_warning() {
+    let site = Site::start().await;
+    let id = shortened_late(&site).await.0;
+    fail_refunds(&site, id).await;
+    let page = with_link(&site, id).await.1;
+    let before = page.body.split_once("has failed").unwrap().0;
+    assert!(before.rsplit_once("<div").unwrap().1.contains("notice heed"), "{}", page.body);
+}
+
+#[tokio::test]
+async fn after_the_stay_a_failed_refund_has_paid_the_city_tax() {
+    let site = Site::start().await;
+    let (id, _, refund) = shortened_late(&site).await;
+    fail_refunds(&site, id).await;
+    let booking = site.reservation(id).await;
+    let arrival = booking.policy().guest_until.plus_secs(-2 * 3_600);
+    site.advance_hotel_clock(booking.hotel, arrival).await;
+    site.as_administrator(CheckIn::all(id)).await;
+    site.advance_hotel_clock(booking.hotel, arrival.plus_secs(36 * 3_600)).await;
+    site.as_administrator(CheckOut::all(id)).await;
+
+    let (page, owed) = (with_link(&site, id).await.1, euros(refund - 1_240));
+    assert_eq!(text_between(&page, "<tfoot>", "</tfoot>"), format!("To be refunded {owed}"));
+    assert!(page.has(&format!("A refund of {owed} has failed")), "{}", page.body);
+}
+
+#[tokio::test]
+async fn a_booking_without_a_saved_card_is_offered_no_rate_that_needs_one() {
+    let site = Site::start().await;
+    let hotel = site.mailing_hotel().await;
+    let with_card = hotel.family("en").await.id;
+    for (id, is_offered) in [(hotel.unpaid("en").await.id, false), (with_card, true)] {
+        let page = open(&mut with_link(&site, id).await.0, &format!("/bookings/{id}/change")).await;
+        let offered = ["Pay at the hotel · ", "Deposit · ", "Guarantee · "].map(|rate| page.has(rate));
+        assert_eq!(offered, [true, is_offered, is_offered], "{}", page.body);
     }
 }
 
@@ -186,6 +268,47 @@ mod with_tools {
         for shown in [page.body, pdf(&site, reservation).await, mail.text, mail.html] {
             assert!(shown.contains(&text), "{text} is not in {shown}");
         }
+    }
+
+    #[tokio::test]
+    async fn the_page_the_confirmation_and_the_mail_have_the_fee_of_a_change_once() {
+        let site = Site::start().await;
+        let (id, fee, refund) = shortened_late(&site).await;
+        let paid = site.reservation(id).await.booked_total() + fee + refund;
+        let fee = format!("The fee for the cancelled part is {}.", euros(fee));
+        let text = format!("{fee} {} has been paid.", euros(paid));
+        let page = with_link(&site, id).await.1.body;
+        let mail = mails(&site, gallery::EMAIL, "was changed").remove(0);
+        for shown in [page, pdf(&site, id).await, mail.text, mail.html] {
+            assert!(shown.contains(&text) && !shown.contains("You paid"), "{text} is not in {shown}");
+            assert_eq!(shown.matches(&fee).count(), 1, "{shown}");
+        }
+    }
+
+    #[tokio::test]
+    async fn a_failed_refund_is_not_set_off_against_the_city_tax() {
+        let site = Site::start().await;
+        let (id, _, refund) = shortened_late(&site).await;
+        fail_refunds(&site, id).await;
+
+        let page = with_link(&site, id).await.1;
+        let card = text_between(&page, " glance\"", "booked-rooms");
+        assert!(card.contains("City tax, to pay at the hotel €12.40"), "{card}");
+        let sums = format!("To be refunded {} To pay at the hotel €12.40", euros(refund));
+        assert_eq!(text_between(&page, "<tfoot>", "</tfoot>"), sums);
+        let pdf = pdf(&site, id).await;
+        assert!(pdf.contains("€12.40, at the hotel"), "{pdf}");
+    }
+
+    #[tokio::test]
+    async fn the_confirmation_of_a_prepaid_booking_has_its_payment() {
+        let site = Site::start().await;
+        let id = site.book(Status::Confirmed).await;
+        let total = euros(site.reservation(id).await.booked_total());
+        let pdf = pdf(&site, id).await;
+        assert!(pdf.contains(&format!("Paid {total}")), "{pdf}");
+        let mail = mails(&site, gallery::EMAIL, "is confirmed").remove(0);
+        assert!(mail.text.contains(&format!("Paid: {total}")), "{}", mail.text);
     }
 
     #[tokio::test]
