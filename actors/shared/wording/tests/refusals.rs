@@ -46,6 +46,7 @@ fn of_guests() -> Vec<Refusal> {
         Refusal::TooLateToChange { until },
         Refusal::TooManyChanges { limit: 9 },
         Refusal::DatesAreFixed,
+        Refusal::NeedsSavedCard,
         Refusal::UnpaidGrowsTooMuch,
         Refusal::InHouse { check_in: DAY, earliest: DAY },
         Refusal::NothingChanges,

@@ -301,6 +301,8 @@ pub(crate) fn keep_terms(
         let charge_at = old.payment.charge_at.map(|at| at.plus_secs(moved_secs));
         quote.payment = PaymentSchedule { charge_at, ..old.payment };
     } else if quote.payment.due.saves_card() && booked.dues.card.is_none() {
+        // The payment of a change saves no card.
+        by_hotel.ok_or(Refusal::NeedsSavedCard)?;
         quote.payment = PaymentSchedule::default();
     }
     Ok(())

@@ -325,8 +325,10 @@ impl<'a> Sale<'a> {
             return Ok(compulsory_charges::add_to_new(quote, self.shop.hotel));
         };
         quote.part_number = booked.parts[0].number;
-        terms::keep_terms(&mut quote, booked, !by_guest, self.shop.now)
-            .map_err(|_| Unavailable::TermsAreFixed)?;
+        terms::keep_terms(&mut quote, booked, !by_guest, self.shop.now).map_err(|refusal| match refusal {
+            Refusal::NeedsSavedCard => Unavailable::NeedsSavedCard,
+            _ => Unavailable::TermsAreFixed,
+        })?;
         if booked.was_confirmed() && booked.currency == quote.currency {
             // If no night remains, only the booked rate plan is offered.
             let is_last = |night: &Night| night.rate_plan == quote.rate_plan;

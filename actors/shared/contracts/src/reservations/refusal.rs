@@ -278,6 +278,9 @@ pub enum Refusal {
     /// A cancellation fee applies, so a guest cannot change to a rate plan with a lower fee or a later payment.
     #[refusal("refused-fixed-terms", problem = problems::CHANGE_CLOSED)]
     TermsAreFixed,
+    /// The booking has no saved card, so a guest cannot change to a rate plan with a deposit or a guarantee.
+    #[refusal("refused-needs-saved-card", problem = problems::CHANGE_CLOSED)]
+    NeedsSavedCard,
 }
 
 impl std::error::Error for Refusal {}

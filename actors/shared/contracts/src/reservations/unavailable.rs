@@ -43,6 +43,8 @@ pub enum Unavailable {
     /// A chosen room is too small for its guests.
     #[refusal("unavailable-room-too-small", sleeps)]
     RoomTooSmall { sleeps: u8 },
+    #[refusal("refused-needs-saved-card")]
+    NeedsSavedCard,
 }
 
 impl Unavailable {
@@ -55,7 +57,7 @@ impl Unavailable {
             Self::Closed { night } => (2, night.0),
             Self::SoldOut => (3, 0),
             Self::TooFewRooms => (4, 0),
-            Self::TermsAreFixed => (5, 0),
+            Self::TermsAreFixed | Self::NeedsSavedCard => (5, 0),
             Self::MaxAdvance { last } => (6, last.0),
             Self::MinAdvance { first } => (7, -first.0),
             Self::Restricted(Restriction::ClosedToArrival { .. }) => (8, 0),

@@ -13,6 +13,7 @@ refused-late-cancellation = Diese Buchung kann nicht mehr online storniert werde
 refused-late-change = Diese Buchung kann nicht mehr online geändert werden. Bitte wenden Sie sich an das Hotel.
 refused-fixed-dates = Die Frist für die kostenlose Stornierung ist vorbei, deshalb lässt sich der Aufenthalt nicht mehr verschieben. Sie können aber Nächte hinzubuchen oder abgeben.
 refused-fixed-terms = Raten mit flexibleren Bedingungen sind für diese Buchung nicht mehr wählbar.
+refused-needs-saved-card = Raten mit Anzahlung oder Garantie erfordern eine hinterlegte Karte, und diese Buchung hat keine.
 invalid-email-by-link = Die E-Mail-Adresse lässt sich über den Link der Buchung nicht ändern. Bitte wenden Sie sich an das Hotel.
 invalid-too-many-emails = Die E-Mail-Adresse lässt sich höchstens { $max }-mal ändern.
 refused-unpaid-growth = Diese Änderung ist online nicht möglich. Bitte wenden Sie sich an das Hotel.

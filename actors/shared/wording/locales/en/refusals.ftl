@@ -15,6 +15,7 @@ refused-late-cancellation = This booking can no longer be cancelled online. Plea
 refused-late-change = This booking can no longer be changed online. Please contact the hotel.
 refused-fixed-dates = Free cancellation has ended, so the dates can no longer be moved. You can still add or remove nights.
 refused-fixed-terms = Rates with more flexible terms are no longer available for this booking.
+refused-needs-saved-card = Rates with a deposit or a guarantee need a saved card, and this booking has none.
 invalid-email-by-link = The email address cannot be changed through the booking’s link. Please contact the hotel.
 invalid-too-many-emails = The email address can be changed at most { $max } times.
 refused-unpaid-growth = This change cannot be made online. Please contact the hotel.

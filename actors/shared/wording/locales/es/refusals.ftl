@@ -13,6 +13,7 @@ refused-late-cancellation = Esta reserva ya no se puede cancelar en línea. Pón
 refused-late-change = Esta reserva ya no se puede modificar en línea. Póngase en contacto con el hotel.
 refused-fixed-dates = El plazo de cancelación gratuita ha terminado, así que las fechas ya no se pueden mover. Aún puede añadir o quitar noches.
 refused-fixed-terms = Para esta reserva ya no hay tarifas con condiciones más flexibles.
+refused-needs-saved-card = Las tarifas con anticipo o garantía requieren una tarjeta guardada, y esta reserva no tiene ninguna.
 invalid-email-by-link = El correo no se puede cambiar desde el enlace de la reserva. Póngase en contacto con el hotel.
 invalid-too-many-emails = El correo se puede cambiar como máximo { $max } veces.
 refused-unpaid-growth = Este cambio no se puede hacer en línea. Póngase en contacto con el hotel.

@@ -13,6 +13,7 @@ refused-late-cancellation = Cette réservation ne peut plus être annulée en li
 refused-late-change = Cette réservation ne peut plus être modifiée en ligne. Veuillez contacter l’hôtel.
 refused-fixed-dates = L’annulation gratuite n’est plus possible : le séjour ne peut donc plus être décalé. Vous pouvez encore ajouter ou supprimer des nuits.
 refused-fixed-terms = Les tarifs aux conditions plus souples ne sont plus proposés pour cette réservation.
+refused-needs-saved-card = Les tarifs avec acompte ou garantie exigent une carte enregistrée, et cette réservation n’en a pas.
 invalid-email-by-link = L’adresse e-mail ne peut pas être modifiée par le lien de la réservation. Contactez l’hôtel.
 invalid-too-many-emails = L’adresse e-mail peut être modifiée { $max } fois au plus.
 refused-unpaid-growth = Cette modification ne peut pas être faite en ligne. Veuillez contacter l’hôtel.

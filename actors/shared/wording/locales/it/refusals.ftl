@@ -13,6 +13,7 @@ refused-late-cancellation = Questa prenotazione non può più essere cancellata 
 refused-late-change = Questa prenotazione non può più essere modificata online. Contatti l’hotel.
 refused-fixed-dates = La cancellazione gratuita è scaduta, quindi le date non si possono più spostare. Può ancora aggiungere o togliere notti.
 refused-fixed-terms = Per questa prenotazione non sono più disponibili tariffe con condizioni più flessibili.
+refused-needs-saved-card = Le tariffe con acconto o garanzia richiedono una carta salvata, e questa prenotazione non ne ha.
 invalid-email-by-link = L’indirizzo e-mail non si può modificare dal link della prenotazione. Contatti l’hotel.
 invalid-too-many-emails = L’indirizzo e-mail si può modificare al massimo { $max } volte.
 refused-unpaid-growth = Questa modifica non è possibile online. Contatti l’hotel.

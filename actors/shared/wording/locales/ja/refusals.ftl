@@ -13,6 +13,7 @@ refused-late-cancellation = この予約はオンラインでキャンセルで�
 refused-late-change = この予約はオンラインで変更できなくなりました。ホテルへお問い合わせください。
 refused-fixed-dates = 無料キャンセルの期限が過ぎたため、日程の移動はできません。宿泊数の追加や短縮は可能です。
 refused-fixed-terms = このご予約は、より条件の緩やかなプランには変更できません。
+refused-needs-saved-card = 前金またはカード保証が必要なプランには登録カードが必要ですが、このご予約には登録されていません。
 invalid-email-by-link = ご予約のリンクからはメールアドレスを変更できません。ホテルにお問い合わせください。
 invalid-too-many-emails = メールアドレスの変更は{ $max }回までです。
 refused-unpaid-growth = この変更はオンラインでは承れません。ホテルにお問い合わせください。

@@ -13,6 +13,7 @@ refused-late-cancellation = Deze boeking kan niet meer online worden geannuleerd
 refused-late-change = Deze boeking kan niet meer online worden gewijzigd. Neem contact op met het hotel.
 refused-fixed-dates = Gratis annuleren kan niet meer, dus de data zijn niet meer te verschuiven. U kunt nog wel nachten toevoegen of schrappen.
 refused-fixed-terms = Tarieven met flexibelere voorwaarden zijn voor deze boeking niet meer te kiezen.
+refused-needs-saved-card = Voor tarieven met een aanbetaling of garantie is een opgeslagen kaart nodig, en deze boeking heeft er geen.
 invalid-email-by-link = Het e-mailadres kan niet via de link van de boeking worden gewijzigd. Neem contact op met het hotel.
 invalid-too-many-emails = Het e-mailadres kan hoogstens { $max } keer worden gewijzigd.
 refused-unpaid-growth = Deze wijziging is online niet mogelijk. Neem contact op met het hotel.

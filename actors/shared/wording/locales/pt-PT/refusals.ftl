@@ -13,6 +13,7 @@ refused-late-cancellation = Esta reserva já não pode ser cancelada online. Con
 refused-late-change = Esta reserva já não pode ser alterada online. Contacte o hotel.
 refused-fixed-dates = O cancelamento gratuito terminou, pelo que já não é possível mudar as datas. Ainda pode acrescentar ou retirar noites.
 refused-fixed-terms = As tarifas com condições mais flexíveis já não estão disponíveis para esta reserva.
+refused-needs-saved-card = As tarifas com sinal ou garantia exigem um cartão guardado, e esta reserva não tem nenhum.
 invalid-email-by-link = O endereço de e-mail não pode ser alterado através do link da reserva. Contacte o hotel.
 invalid-too-many-emails = O endereço de e-mail pode ser alterado no máximo { $max } vezes.
 refused-unpaid-growth = Esta alteração não pode ser feita online. Contacte o hotel.

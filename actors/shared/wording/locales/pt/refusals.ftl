@@ -13,6 +13,7 @@ refused-late-cancellation = Esta reserva não pode mais ser cancelada on-line. F
 refused-late-change = Esta reserva não pode mais ser alterada on-line. Fale com o hotel.
 refused-fixed-dates = O prazo de cancelamento grátis terminou, por isso as datas não podem mais ser mudadas. Você ainda pode acrescentar ou retirar noites.
 refused-fixed-terms = Tarifas com condições mais flexíveis não estão mais disponíveis para esta reserva.
+refused-needs-saved-card = Tarifas com sinal ou garantia exigem um cartão salvo, e esta reserva não tem nenhum.
 invalid-email-by-link = O e-mail não pode ser alterado pelo link da reserva. Entre em contato com o hotel.
 invalid-too-many-emails = O e-mail pode ser alterado no máximo { $max } vezes.
 refused-unpaid-growth = Esta alteração não pode ser feita online. Entre em contato com o hotel.
