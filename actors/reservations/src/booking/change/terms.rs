@@ -339,18 +339,19 @@ fn moved(old: &Policy, new: &Policy) -> Policy {
     Policy { free_until: old.free_until.map(later), penalty: old.penalty, steps, ..new.clone() }
 }
 
-/// A policy that is never free, and has the fees of both.
+/// A policy with the fees of both. It keeps the deadline of the `old` one, which has passed, unless the `new` one is never free.
 fn stricter(old: &Policy, new: &Policy) -> Policy {
+    let free_until = new.free_until.and(old.free_until);
     let mut steps = [old.steps.as_slice(), &new.steps].concat();
     let penalty = match (old.penalty, new.penalty) {
         (Penalty::Percent(old), Penalty::Percent(new)) => Penalty::Percent(old.max(new)),
         (Penalty::Nights(old), Penalty::Nights(new)) => Penalty::Nights(old.max(new)),
         (old, new) => {
-            steps.push((Timestamp::default(), old));
+            steps.push((free_until.unwrap_or_default(), old));
             new
         }
     };
     steps.sort();
     steps.dedup();
-    Policy { free_until: None, penalty, steps, ..new.clone() }
+    Policy { free_until, penalty, steps, ..new.clone() }
 }
