@@ -6,18 +6,23 @@ use guest_texts::{Dues, Locale, text};
 
 use crate::frame::zone;
 
-/// The rows between the total and the amount that is paid at the hotel, each a label and a text. There are none if nothing is due.
-pub(super) fn rows(dues: &Dues, locale: Locale, reservation: &Reservation) -> Vec<(String, String)> {
+/// A label and a text.
+type Row = (String, String);
+
+/// The rows between the total and the amount that is paid at the hotel. A settlement replaces them once nothing is due.
+pub(super) fn rows(dues: &Dues, locale: Locale, reservation: &Reservation, settlement: &str) -> Vec<Row> {
     let totals = reservation.booker_totals();
     let folio = &reservation.folio;
     let is_option = reservation.open_option().is_some();
-    if !(reservation.was_confirmed() || is_option) || reservation.is_called_off() || totals.due_for_stay == 0
-    {
+    let is_due = totals.due_for_stay > 0;
+    let is_settled = reservation.is_called_off() || !(is_due || settlement.is_empty());
+    if is_settled || !(reservation.was_confirmed() || is_option) {
         return Vec::new();
     }
     let amount = |minor| guest_texts::amount(locale, Money::new(minor, reservation.currency));
     let card = reservation.dues.card.as_ref().map(|card| card.label.as_str());
-    let is_deposit = reservation.parts.iter().all(|part| part.payment.due == PaymentDue::Deposit)
+    let is_deposit = is_due
+        && reservation.parts.iter().all(|part| part.payment.due == PaymentDue::Deposit)
         && reservation.accepted_payments().count() == 1;
     let settled =
         totals.charges - folio.net_of(Payer::Booker, FolioItem::is_due_at_hotel) - totals.due_for_stay;
@@ -54,14 +59,14 @@ pub(super) fn rows(dues: &Dues, locale: Locale, reservation: &Reservation) -> Ve
         });
     }
     let only_guarantees = dues.at_hotel == totals.due_for_stay && reservation.status() == Status::Confirmed;
-    if let Some(card) = card.filter(|_| only_guarantees && reservation.is_on_credit()) {
+    if let Some(card) = card.filter(|_| is_due && only_guarantees && reservation.is_on_credit()) {
         rows.push((text!(locale, "guarantee"), text!(locale, "guarantee-card", card = card)));
     }
     rows
 }
 
-/// A row, in the format of [`rows`], for the amount billed to a company.
-pub(super) fn company_row(locale: Locale, reservation: &Reservation) -> Option<(String, String)> {
+/// The row for the amount billed to a company.
+pub(super) fn company_row(locale: Locale, reservation: &Reservation) -> Option<Row> {
     let amount =
         Some(Money::new(reservation.company_total(), reservation.currency)).filter(|part| part.amount > 0)?;
     Some((text!(locale, "billed-to-company"), guest_texts::amount(locale, amount)))

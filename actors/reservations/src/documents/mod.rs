@@ -157,8 +157,9 @@ pub(crate) fn data_for(
     let ages: Vec<_> = quote.children.iter().map(u8::to_string).collect();
     // Earlier refunds were announced in earlier mails.
     let ordered = if let State::Cancelled { refund, .. } = reservation.state { refund } else { 0 };
-    let payments =
-        dues::company_row(locale, reservation).into_iter().chain(dues::rows(&dues, locale, reservation));
+    let settlement = guest_texts::settlement(locale, reservation, now);
+    let rows = dues::rows(&dues, locale, reservation, &settlement);
+    let payments = dues::company_row(locale, reservation).into_iter().chain(rows);
     json!({
         "language": locale.tag(), "public_url": links.root(),
         "hotel": {
@@ -201,7 +202,7 @@ pub(crate) fn data_for(
         "refund": (ordered > 0).then(|| money(ordered)),
         "cancellation": {
             "text": cancellation_text::text(locale, reservation, hotel, now),
-            "settlement": guest_texts::settlement(locale, reservation, now),
+            "settlement": settlement,
             "open": reservation.guest_can_cancel_at(now),
             "by": reservation.cancelled_by().map_or("", CancelledBy::as_str),
         },

@@ -7,16 +7,18 @@ use protocol::Timestamp;
 
 use crate::{Dues, message, text};
 
-/// The fees, payments, refunds and dues of a cancellation or a no-show. Other bookings show their price and payments in a table, so their
-/// text has only the refunds, and after the stay the fees for its changes. The wording fits both the guest and the hotel.
+/// The fees, payments, refunds and dues of a cancellation or a no-show. Other bookings show their dues in a table, and have a text only if
+/// there is a fee or a refund. The wording fits both the guest and the hotel.
 pub fn settlement(locale: Locale, reservation: &Reservation, now: Timestamp) -> String {
     let booking = &reservation.without_paying_guests();
     let mut text = Sentences { locale, booking, sentences: Vec::new() };
+    let fees = net(booking, FolioItem::is_fee);
     if booking.is_called_off() {
-        text.add_charges();
+        text.add_charges(fees);
         text.add_payments();
-    } else if booking.status() == Status::CheckedOut {
-        text.add("change-fee", net(booking, FolioItem::is_fee));
+    } else if fees > 0 || booking.refund().is_some() {
+        text.add("change-fee", fees);
+        text.add_payments();
     }
     text.add_refunds();
     if booking.is_called_off() {
@@ -32,13 +34,12 @@ struct Sentences<'a> {
 }
 
 impl Sentences<'_> {
-    fn add_charges(&mut self) {
+    fn add_charges(&mut self, all_fees: i64) {
         let booking = self.booking;
         let is_final = |item: &FolioItem| {
             matches!(item, FolioItem::Fee { kind: FeeKind::Cancellation | FeeKind::NoShow })
         };
         let fee = net(booking, is_final);
-        let all_fees = net(booking, FolioItem::is_fee);
         let charges = booking.folio.sum(FolioItem::is_charge);
         if fee == 0 && booking.was_confirmed() {
             self.sentences.push(text!(self.locale, "fee-none"));

@@ -1,5 +1,6 @@
 cancel-title = هل تريد إلغاء هذا الحجز؟
 cancel-paid = دفعت
+cancel-earlier-fees = رسوم سابقة
 cancel-kept = يحتفظ الفندق بمبلغ
 cancel-refund = المبلغ المسترد
 cancel-back = الإبقاء على الحجز

@@ -1,5 +1,6 @@
 cancel-title = Diese Buchung stornieren?
 cancel-paid = Sie haben bezahlt
+cancel-earlier-fees = Frühere Gebühren
 cancel-kept = Das Hotel behält ein
 cancel-refund = Ihre Erstattung
 cancel-back = Buchung behalten

@@ -1,5 +1,6 @@
 cancel-title = Cancel this booking?
 cancel-paid = You paid
+cancel-earlier-fees = Earlier fees
 cancel-kept = The hotel keeps
 cancel-refund = Your refund
 cancel-back = Keep the booking

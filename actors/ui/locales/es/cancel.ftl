@@ -1,5 +1,6 @@
 cancel-title = ¿Cancelar esta reserva?
 cancel-paid = Ha pagado
+cancel-earlier-fees = Cargos anteriores
 cancel-kept = El hotel retiene
 cancel-refund = Se le devuelve
 cancel-back = Mantener la reserva

@@ -1,5 +1,6 @@
 cancel-title = Annuler cette réservation ?
 cancel-paid = Vous avez payé
+cancel-earlier-fees = Frais antérieurs
 cancel-kept = L’hôtel retient
 cancel-refund = Votre remboursement
 cancel-back = Garder la réservation

@@ -1,5 +1,6 @@
 cancel-title = Cancellare questa prenotazione?
 cancel-paid = Ha pagato
+cancel-earlier-fees = Penali precedenti
 cancel-kept = L’hotel trattiene
 cancel-refund = Il suo rimborso
 cancel-back = Mantieni prenotazione

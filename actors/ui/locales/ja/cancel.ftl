@@ -1,5 +1,6 @@
 cancel-title = この予約をキャンセルしますか？
 cancel-paid = お支払い額
+cancel-earlier-fees = これまでの手数料
 cancel-kept = キャンセル料
 cancel-refund = 返金額
 cancel-back = 予約を残す

@@ -1,5 +1,6 @@
 cancel-title = Deze boeking annuleren?
 cancel-paid = U hebt betaald
+cancel-earlier-fees = Eerdere kosten
 cancel-kept = Het hotel houdt in
 cancel-refund = U krijgt terug
 cancel-back = Boeking behouden

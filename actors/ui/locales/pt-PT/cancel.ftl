@@ -1,5 +1,6 @@
 cancel-title = Cancelar esta reserva?
 cancel-paid = Pagou
+cancel-earlier-fees = Taxas anteriores
 cancel-kept = O hotel retém
 cancel-refund = O seu reembolso
 cancel-back = Manter a reserva

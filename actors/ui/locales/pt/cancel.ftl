@@ -1,5 +1,6 @@
 cancel-title = Cancelar esta reserva?
 cancel-paid = Você pagou
+cancel-earlier-fees = Taxas anteriores
 cancel-kept = O hotel retém
 cancel-refund = Seu reembolso
 cancel-back = Manter a reserva

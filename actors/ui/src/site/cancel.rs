@@ -1,6 +1,6 @@
 //! Cancelling a booking. The refund, or the fee that is still to pay, is shown first.
 
-use contracts::reservations::{Cancel, Refusal, Reservation, State, Status};
+use contracts::reservations::{Cancel, FolioItem, Payer, Refusal, Reservation, State, Status};
 use domain::Currency;
 use poem::{Response, handler};
 use serde::Serialize;
@@ -20,6 +20,7 @@ struct CancelPage {
     is_on_credit: bool,
     currency: Currency,
     paid: i64,
+    earlier_fees: i64,
     kept: i64,
     refund: i64,
     owed: i64,
@@ -89,6 +90,9 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         }
         (_, None) => text!(locale, "cancel-never-free"),
     };
+    // Credit that the hotel owes already, such as a refund that has failed, is no part of the fee.
+    let kept = (paid - refund + owed).min(cancelled.booker_totals().charges);
+    let earlier_fees = booking.folio.net_of(Payer::Booker, FolioItem::is_fee).min(kept);
     let view = CancelPage {
         href,
         form: expected::view(&context, &fields, None),
@@ -98,8 +102,9 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         is_on_credit,
         currency: booking.currency,
         paid,
-        kept: paid - refund + owed,
-        refund,
+        earlier_fees,
+        kept: kept - earlier_fees,
+        refund: paid + owed - kept,
         owed,
         collection: collection_text(locale, booking, owed),
         explanation,
