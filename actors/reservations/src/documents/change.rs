@@ -2,15 +2,14 @@
 
 use contracts::reservations::{FolioItem, Reservation, StayChange};
 use domain::Money;
-use guest_texts::{Dues, Locale, text};
+use guest_texts::{Dues, Locale, local_dues, text};
 use serde_json::{Value, json};
 
 use super::rooms::{self, Reader};
 
 /// The cost of a change, and the room if it cancels one. The amount due at the hotel includes the taxes that are paid there.
 pub(crate) fn data(reader: Reader<'_>, reservation: &Reservation, change: &StayChange) -> Value {
-    let totals = reservation.booker_totals();
-    let at_hotel = Dues::at(reservation, reservation.updated_at).at_hotel + totals.due - totals.due_for_stay;
+    let at_hotel = Dues::at(reservation, reservation.updated_at).at_hotel + local_dues(reservation);
     let money = |amount: i64| super::money(amount, reservation.currency);
     let room = reservation.cancelled_stays.iter().find(|stay| Some(stay.number) == change.cancelled_room);
     json!({

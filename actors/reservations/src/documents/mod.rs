@@ -149,8 +149,7 @@ pub(crate) fn data_for(
     let extra = |booked| json!({"text": guest_texts::extra_text(locale, booked), "amount": booked.price(quote.currency)});
     let extras: Vec<_> = quote.extras.iter().map(extra).collect();
     let taxes: Vec<_> = quote.all_taxes().iter().map(guest_texts::tax_data).collect();
-    let totals = reservation.booker_totals();
-    let are_due = !reservation.was_confirmed() || totals.due > totals.due_for_stay;
+    let are_due = !reservation.was_confirmed() || guest_texts::local_dues(reservation) > 0;
     let taxes_at_hotel = quote.taxes_at_hotel.iter().filter(|_| are_due);
     let taxes_at_hotel: Vec<_> =
         taxes_at_hotel.map(|tax| json!({"name": tax.name, "amount": tax.amount})).collect();
@@ -197,7 +196,7 @@ pub(crate) fn data_for(
         "payments": payments.map(|(label, text)| json!({"label": label, "text": text})).collect::<Vec<_>>(),
         // The amount payable at the hotel; null if there is none.
         "due": (dues.at_hotel > 0).then(|| money(dues.at_hotel)),
-        "is_paid": totals.due_for_stay == 0 && reservation.company_total() == 0,
+        "is_paid": reservation.booker_totals().due_for_stay == 0 && reservation.company_total() == 0,
         "penalty": money(reservation.penalty()),
         "refund": (ordered > 0).then(|| money(ordered)),
         "cancellation": {

@@ -1,6 +1,6 @@
 //! How the unpaid part of a reservation is settled: as a deposit by a date, by the saved card, by a payment link, or at the hotel.
 
-use contracts::reservations::{Collection, Reservation, ScheduledCharge, Status};
+use contracts::reservations::{Collection, RefundStatus, Reservation, ScheduledCharge, Status};
 use protocol::Timestamp;
 
 /// The parts of [`Totals::due_for_stay`](contracts::reservations::Totals::due_for_stay), in minor units.
@@ -73,4 +73,12 @@ impl Dues {
         let at_hotel = (rest - option.company_total()).max(0);
         Self { charging: 0, owed, deposit, scheduled, at_hotel }
     }
+}
+
+/// The booker's unpaid charges outside the total, such as the tourist tax. Until check-out, a refund that is owed does not pay them.
+pub fn local_dues(reservation: &Reservation) -> i64 {
+    let totals = reservation.booker_totals();
+    let owed = reservation.refunds().filter(|refund| refund.status != RefundStatus::Succeeded);
+    let set_off = (totals.overpaid - totals.credit).clamp(0, owed.map(|refund| refund.amount).sum());
+    totals.due - totals.due_for_stay + set_off
 }

@@ -23,7 +23,7 @@ mod texts;
 
 pub use brand::{brand, with_brand};
 pub use deposit::{deposit_rows, transfer_rows};
-pub use dues::Dues;
+pub use dues::{Dues, local_dues};
 pub use files::GuestFile;
 pub use folio::{FolioRow, extra_text, folio_rows, folio_text};
 pub use format::{amount, instant};

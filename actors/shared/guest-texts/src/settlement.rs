@@ -75,10 +75,12 @@ impl Sentences<'_> {
             let at = crate::instant(self.locale, at.millis(), &booking.time_zone);
             self.sentences.push(text!(self.locale, "refund-sent-at", at = at));
         }
-        self.add("refund-failed", sum(RefundStatus::Failed).max(rejected));
+        // Later charges use up a refund that has failed.
+        let overpaid = booking.booker_totals().overpaid;
+        self.add("refund-failed", sum(RefundStatus::Failed).min(overpaid).max(rejected));
         // Credit for which no refund is ordered, as after a discount on the fee, is owed too.
         let failed: i64 = booking.accepted_payments().map(|one| one.refunds.failed).sum();
-        let credit = booking.booker_totals().overpaid - failed - booking.deferred_refund();
+        let credit = overpaid - failed - booking.deferred_refund();
         let owed = sum(RefundStatus::DueAtHotel);
         self.add("refund-owed", if booking.is_called_off() { owed.max(credit) } else { owed });
     }

@@ -10,9 +10,8 @@ use crate::kit::Locale;
 #[derive(Serialize)]
 pub(crate) struct FolioView {
     lines: Vec<FolioRow>,
-    /// The key of a message.
-    label: &'static str,
-    balance: Money,
+    /// Each with the key of its label.
+    sums: Vec<(&'static str, Money)>,
 }
 
 #[derive(Serialize)]
@@ -34,10 +33,14 @@ pub(crate) fn view(
     let lines = rows.map(|row| FolioRow { date: row.date, text: row.text, amount: price(row.amount) });
     let own = || folio.lines.iter().filter(|line| line.payer == Payer::Booker);
     let balance: i64 = own().map(|line| line.amount).sum();
-    let label = match balance {
-        1.. => "folio-due",
-        0 => "folio-balance",
-        _ => "folio-credit",
+    let local = guest_texts::local_dues(reservation);
+    let sums = match balance {
+        _ if local > balance.max(0) => {
+            vec![("folio-credit", price(local - balance)), ("schedule-hotel", price(local))]
+        }
+        1.. => vec![("folio-due", price(balance))],
+        0 => vec![("folio-balance", price(0))],
+        _ => vec![("folio-credit", price(-balance))],
     };
-    own().next().is_some().then(|| FolioView { lines: lines.collect(), label, balance: price(balance.abs()) })
+    own().next().is_some().then(|| FolioView { lines: lines.collect(), sums })
 }

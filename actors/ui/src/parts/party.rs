@@ -46,8 +46,7 @@ pub(crate) fn parameter(children: &[u8]) -> String {
 impl StaySummary {
     /// Leaves out the taxes that are due at the hotel once they are paid. The folio still has them.
     pub fn without_paid_taxes(mut self, reservation: &Reservation) -> Self {
-        let totals = reservation.booker_totals();
-        if reservation.was_confirmed() && totals.due == totals.due_for_stay {
+        if reservation.was_confirmed() && guest_texts::local_dues(reservation) == 0 {
             self.price.at_hotel.clear();
         }
         self

@@ -101,7 +101,7 @@ impl Schedule {
     pub fn of_booking(booking: &Reservation, now: Timestamp) -> Self {
         let dues = Dues::at(booking, now);
         let adjusts = |item: &FolioItem| item.is_fee() || item.is_discount();
-        let local = booking.booker_totals().due - booking.totals().due_for_stay;
+        let local = guest_texts::local_dues(booking);
         let taxes = booking.price().taxes_at_hotel;
         // Otherwise a part is paid, or is for other charges, and only the bill explains the amount.
         let is_all_taxes = taxes.iter().map(|tax| tax.amount).sum::<i64>() == local;

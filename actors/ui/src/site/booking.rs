@@ -28,6 +28,7 @@ struct BookingPage<'a> {
     invoice: Option<String>,
     hold: Option<Countdown>,
     settlement: String,
+    has_failed_refund: bool,
     is_called_off: bool,
     /// Whether the page lists the steps until the arrival.
     is_ahead: bool,
@@ -109,6 +110,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         invoice: booking.booker.details.invoice.as_ref().map(prose::invoice_text),
         hold: countdown::of_booking(&context, booking, "hold-room-expired"),
         settlement: guest_texts::settlement(locale, booking, now),
+        has_failed_refund: booking.billing.payments.iter().any(|payment| payment.refunds.failed > 0),
         is_called_off: booking.is_called_off(),
         is_ahead: !is_staff && booking.status() == Status::Confirmed && !is_over(&context, booking, &hotel),
         hotel_phone: hotel.profile.phone.as_deref(),
