@@ -125,13 +125,7 @@ fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) ->
         }
         (Status::CheckedOut, _) => ("", "check", text!(locale, "booking-thanks"), come_again(), search()),
         (Status::Expired, _) => {
-            let key = if reservation.first_payment().is_some() {
-                "booking-paid-late"
-            } else if reservation.due_now() == 0 || reservation.terms.option_until.is_some() {
-                "booking-hold-unconfirmed-text"
-            } else {
-                "booking-hold-expired-text"
-            };
+            let key = expiry_message(reservation);
             ("heed", "clock", text!(locale, "booking-hold-expired"), text!(locale, key), search())
         }
         (Status::Cancelled, _) => {
@@ -147,6 +141,15 @@ fn state(context: &PageContext, reservation: &Reservation, hotel: &HotelView) ->
         }
     };
     State { tone, icon, title, text, primary }
+}
+
+/// The key of the message that says what an expired hold has cost.
+pub(super) fn expiry_message(hold: &Reservation) -> &'static str {
+    match (hold.first_payment(), hold.dues.open_payment) {
+        (Some(_), _) => "booking-paid-late",
+        (None, Some(_)) if hold.due_now() > 0 => "booking-hold-expired-text",
+        (None, _) => "booking-hold-unconfirmed-text",
+    }
 }
 
 /// The step that confirms a hold, and the label of its button.

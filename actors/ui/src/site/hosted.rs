@@ -10,6 +10,7 @@ use contracts::reservations::{
 use poem::Response;
 use serde::Serialize;
 
+use super::booking_state::expiry_message;
 use super::lookup::{self, OpenedBooking, Visitor};
 use crate::kit::{Fields, PageContext, PageError, template, text};
 
@@ -85,7 +86,7 @@ pub(super) async fn result(
         matches!(reservation.status(), Status::Confirmed | Status::CheckedIn | Status::CheckedOut);
     let (title, text) = match reservation.status() {
         _ if is_booked => ("hosted-confirmed", "hosted-confirmed-text"),
-        Status::Expired => ("booking-hold-expired", "booking-hold-expired-text"),
+        Status::Expired => ("booking-hold-expired", expiry_message(reservation)),
         _ => ("hosted-closed", "hosted-closed-text"),
     };
     let view = ResultPage {

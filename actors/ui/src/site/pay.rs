@@ -1,7 +1,7 @@
 //! Paying for a held booking or giving a card for it, for example after a card was declined, or paying for the change of a booking.
 
 use contracts::payments::Payment;
-use contracts::reservations::{Awaited, Reservation, StartPayment, TimelineEvent, UnpaidLimit};
+use contracts::reservations::{Awaited, Reservation, StartPayment, Status, TimelineEvent, UnpaidLimit};
 use poem::{Response, handler};
 use serde::Serialize;
 
@@ -54,6 +54,9 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     }
     // A form that is sent again must not pay the balance of the folio. The booking's page says what has happened meanwhile.
     if !takes_card(reservation) {
+        if reservation.status() == Status::Expired {
+            context.focus_head();
+        }
         if posted.is_some_and(|form| form.expected.starts_with(card::EXPECTED_CHANGE))
             && !change::was_made(reservation)
         {

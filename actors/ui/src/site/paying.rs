@@ -69,14 +69,18 @@ pub(super) async fn paying(mut context: PageContext, fields: Fields) -> Result<R
         PaymentStatus::PartiallyRefunded | PaymentStatus::Refunded | PaymentStatus::Voided => booking,
         PaymentStatus::Succeeded if opened.hosted_at.is_some() => booking,
         PaymentStatus::Succeeded => {
-            // The head of the booking's page reports only the payment that has confirmed it.
+            let locale = context.locale;
+            let is_change =
+                reservation.changes.latest.as_ref().is_some_and(|made| made.payment == Some(payment.id));
+            // The head of the booking's page reports only the payment that has confirmed it, and an empty message gives it the focus.
             let is_later =
                 reservation.time_of(TimelineEvent::Confirmed).is_some_and(|at| at < payment.created_at);
-            let paid = payment.amount.filter(|paid| is_later && paid.amount > 0);
-            match paid.map(|paid| format::money(context.locale, paid)) {
-                Some(amount) => context.flash("", text!(context.locale, "paying-received", amount = amount)),
-                None => context.focus_head(),
-            }
+            let paid = payment.amount.filter(|paid| (is_change || is_later) && paid.amount > 0);
+            let received =
+                paid.map(|paid| text!(locale, "paying-received", amount = format::money(locale, paid)));
+            let sentences: Vec<_> =
+                is_change.then(|| text!(locale, "change-done")).into_iter().chain(received).collect();
+            context.flash("", locale.language.join_sentences(&sentences));
             confirm::next_step(&reservation)
         }
         PaymentStatus::Processing => return wait(&mut context, &again, RELOAD_SECS, saves_card),
