@@ -42,6 +42,7 @@ about-time = حوالي الساعة { $time }
 booking-invoice = الفاتورة باسم:
 booking-next = الخطوات التالية
 booking-next-mail = تحتوي رسالتنا إلى { $email } على تأكيد الحجز بصيغة PDF وملف للتقويم.
+booking-not-resent = لا يُعاد إرسال تأكيد الحجز والإيصالات إلى عنوان جديد. يمكنك تنزيلها من هذه الصفحة.
 booking-next-hotel = وصل حجزك إلى { $hotel }.
 booking-next-hotel-requests = وصل حجزك وطلباتك الخاصة إلى { $hotel }.
 booking-next-arrival = تسجيل الوصول من الساعة { $time } في { $place }. اذكر اسمك أو أظهر الرمز الموجود في هذه الصفحة.

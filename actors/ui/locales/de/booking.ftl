@@ -42,6 +42,7 @@ about-time = gegen { $time } Uhr
 booking-invoice = Rechnung an:
 booking-next = So geht es weiter
 booking-next-mail = Unsere E-Mail an { $email } enthält Ihre Bestätigung als PDF und eine Kalenderdatei.
+booking-not-resent = Ihre Bestätigung und Ihre Zahlungsbelege werden nicht erneut an eine neue Adresse gesendet. Sie können sie auf dieser Seite herunterladen.
 booking-next-hotel = { $hotel } hat Ihre Buchung erhalten.
 booking-next-hotel-requests = { $hotel } hat Ihre Buchung und Ihre besonderen Wünsche erhalten.
 booking-next-arrival = Einchecken können Sie ab { $time } Uhr: { $place }. Nennen Sie Ihren Namen oder zeigen Sie den Code auf dieser Seite.

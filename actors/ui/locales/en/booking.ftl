@@ -42,6 +42,7 @@ about-time = about { $time }
 booking-invoice = Invoice to:
 booking-next = What happens next
 booking-next-mail = Our email to { $email } contains your confirmation as a PDF and a calendar file.
+booking-not-resent = Your confirmation and receipts are not sent again to a new address. You can download them on this page.
 booking-next-hotel = { $hotel } has received your booking.
 booking-next-hotel-requests = { $hotel } has received your booking and your special requests.
 booking-next-arrival = Check in from { $time } at { $place }. Give your name or show the code on this page.

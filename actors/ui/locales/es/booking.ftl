@@ -42,6 +42,7 @@ about-time = hacia las { $time }
 booking-invoice = Factura a:
 booking-next = Próximos pasos
 booking-next-mail = Nuestro correo a { $email } contiene su confirmación en PDF y un archivo de calendario.
+booking-not-resent = Su confirmación y sus recibos no se reenvían a una dirección nueva. Puede descargarlos en esta página.
 booking-next-hotel = { $hotel } ha recibido su reserva.
 booking-next-hotel-requests = { $hotel } ha recibido su reserva y sus peticiones especiales.
 booking-next-arrival = Puede registrarse desde las { $time } en { $place }. Diga su nombre o muestre el código de esta página.

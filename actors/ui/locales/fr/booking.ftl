@@ -42,6 +42,7 @@ about-time = vers { $time }
 booking-invoice = Facture à :
 booking-next = Et maintenant ?
 booking-next-mail = Notre e-mail à { $email } contient votre confirmation en PDF et un fichier de calendrier.
+booking-not-resent = Votre confirmation et vos reçus ne sont pas renvoyés à une nouvelle adresse. Vous pouvez les télécharger sur cette page.
 booking-next-hotel = { $hotel } a reçu votre réservation.
 booking-next-hotel-requests = { $hotel } a reçu votre réservation et vos demandes particulières.
 booking-next-arrival = Présentez-vous à partir de { $time } : { $place }. Donnez votre nom ou montrez le code de cette page.

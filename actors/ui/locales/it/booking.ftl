@@ -39,6 +39,7 @@ about-time = verso le { $time }
 booking-invoice = Fattura intestata a:
 booking-next = I prossimi passi
 booking-next-mail = La nostra e-mail a { $email } contiene la conferma in PDF e un file per il calendario.
+booking-not-resent = La conferma e le ricevute non vengono inviate di nuovo a un nuovo indirizzo. Può scaricarle da questa pagina.
 booking-next-hotel = { $hotel } ha ricevuto la sua prenotazione.
 booking-next-hotel-requests = { $hotel } ha ricevuto la sua prenotazione e le sue richieste speciali.
 booking-next-arrival = Check-in dalle { $time }: { $place }. Dica il suo nome o mostri il codice in questa pagina.

@@ -42,6 +42,7 @@ about-time = { $time }頃
 booking-invoice = 領収書の宛名：
 booking-next = 今後の流れ
 booking-next-mail = { $email }宛のメールに、予約確認書（PDF）とカレンダーファイルを添付しています。
+booking-not-resent = 予約確認書と領収書は新しいアドレスには再送されません。このページからダウンロードできます。
 booking-next-hotel = { $hotel }にご予約をお伝えしました。
 booking-next-hotel-requests = { $hotel }にご予約とご要望をお伝えしました。
 booking-next-arrival = チェックインは{ $time }から、{ $place }で承ります。お名前をお伝えいただくか、このページのコードをご提示ください。

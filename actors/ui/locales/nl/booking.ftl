@@ -39,6 +39,7 @@ about-time = rond { $time }
 booking-invoice = Factuuradres:
 booking-next = Hoe nu verder
 booking-next-mail = Onze e-mail aan { $email } bevat uw bevestiging als pdf en een agendabestand.
+booking-not-resent = Uw bevestiging en betaalbewijzen worden niet opnieuw naar een nieuw adres gestuurd. U kunt ze op deze pagina downloaden.
 booking-next-hotel = { $hotel } heeft uw boeking ontvangen.
 booking-next-hotel-requests = { $hotel } heeft uw boeking en uw speciale verzoeken ontvangen.
 booking-next-arrival = Inchecken kan vanaf { $time }: { $place }. Noem uw naam of toon de code op deze pagina.

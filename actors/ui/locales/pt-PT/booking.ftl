@@ -42,6 +42,7 @@ about-time = por volta das { $time }
 booking-invoice = Faturar a:
 booking-next = Próximos passos
 booking-next-mail = O e-mail que enviámos para { $email } contém a confirmação em PDF e um ficheiro de calendário.
+booking-not-resent = A confirmação e os recibos não são reenviados para um novo endereço. Pode descarregá-los nesta página.
 booking-next-hotel = { $hotel } recebeu a sua reserva.
 booking-next-hotel-requests = { $hotel } recebeu a sua reserva e os seus pedidos especiais.
 booking-next-arrival = Faça o check-in a partir das { $time } em { $place }. Indique o seu nome ou mostre o código desta página.

@@ -42,6 +42,7 @@ about-time = por volta das { $time }
 booking-invoice = Fatura para:
 booking-next = Próximos passos
 booking-next-mail = Nosso e-mail para { $email } contém a confirmação em PDF e um arquivo de calendário.
+booking-not-resent = A confirmação e os recibos não são reenviados para um novo endereço. Você pode baixá-los nesta página.
 booking-next-hotel = { $hotel } recebeu sua reserva.
 booking-next-hotel-requests = { $hotel } recebeu sua reserva e seus pedidos especiais.
 booking-next-arrival = O check-in começa às { $time }: { $place }. Diga seu nome ou mostre o código desta página.

@@ -37,7 +37,9 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         let update = UpdateReservation { guest: Some(guest), ..UpdateReservation::new(booking.id) };
         if let Some(saved) = form.send(&context, &opened.call, update).await? {
             let email = saved.booker.guest.email.unwrap_or_default();
-            return Ok(context.redirect_with(&href, "", text!(locale, "booking-email-saved", email = email)));
+            let mut sentences = vec![text!(locale, "booking-email-saved", email = email)];
+            sentences.extend(booking.was_confirmed().then(|| text!(locale, "booking-not-resent")));
+            return Ok(context.redirect_with(&href, "", locale.language.join_sentences(&sentences)));
         }
     }
     lookup::hotel(&mut context, booking.hotel).await?;
