@@ -32,9 +32,9 @@ hold-room = Ihr Zimmer ist noch { $time } reserviert
 hold-room-expired = Die Reservierung ist abgelaufen.
 hold-room-expired-unpaid = Die Reservierung ist abgelaufen. Es wurde nichts abgebucht.
 
-checkout-busy-network = Aus Ihrem Netzwerk sind zu viele unbezahlte Zimmer reserviert
-checkout-busy-network-guest = Es wurde nichts abgebucht. Bitte bezahlen Sie die für Sie reservierten Zimmer oder geben Sie sie frei, melden Sie sich an, oder versuchen Sie es in { minutes } noch einmal. Sie können auch direkt beim Hotel buchen.
-checkout-busy-network-account = Es wurde nichts abgebucht. Bitte bezahlen Sie die für Sie reservierten Zimmer oder geben Sie sie frei, oder versuchen Sie es in { minutes } noch einmal. Sie können auch direkt beim Hotel buchen.
+checkout-busy-network = Aus Ihrem Netzwerk wurden kürzlich zu viele Zimmer reserviert
+checkout-busy-network-guest = Es wurde nichts abgebucht. Bitte melden Sie sich an, oder versuchen Sie es in { minutes } noch einmal. Sie können auch direkt beim Hotel buchen.
+checkout-busy-network-account = Es wurde nichts abgebucht. Bitte versuchen Sie es in { minutes } noch einmal. Sie können auch direkt beim Hotel buchen.
 checkout-again = Bitte senden Sie das Formular noch einmal
 checkout-again-text = Das Formular wurde nach dem Absenden geändert.
 checkout-email-missing = Bitte geben Sie eine E-Mail-Adresse für die Bestätigung an.

@@ -33,9 +33,9 @@ hold-room = Your room is held for { $time }
 hold-room-expired = The hold has expired.
 hold-room-expired-unpaid = The hold has expired. Nothing was charged.
 
-checkout-busy-network = Too many unpaid rooms are held from your network
-checkout-busy-network-guest = Nothing has been charged. Please pay for or release the rooms that you hold, sign in, or try again in { minutes }. You can also book directly with the hotel.
-checkout-busy-network-account = Nothing has been charged. Please pay for or release the rooms that you hold, or try again in { minutes }. You can also book directly with the hotel.
+checkout-busy-network = Too many rooms were recently held from your network
+checkout-busy-network-guest = Nothing has been charged. Please sign in, or try again in { minutes }. You can also book directly with the hotel.
+checkout-busy-network-account = Nothing has been charged. Please try again in { minutes }. You can also book directly with the hotel.
 checkout-again = Please submit the form again
 checkout-again-text = Your details changed after the form was submitted.
 checkout-email-missing = Please enter an email address for the confirmation.

@@ -32,9 +32,9 @@ hold-room = Su habitación está apartada { $time } más
 hold-room-expired = El plazo de pago ha vencido.
 hold-room-expired-unpaid = El plazo de pago ha vencido. No se ha cobrado nada.
 
-checkout-busy-network = Hay demasiadas habitaciones apartadas sin pagar desde su red
-checkout-busy-network-guest = No se ha cobrado nada. Pague o libere las habitaciones que tiene apartadas, inicie sesión, o vuelva a intentarlo en { minutes }. También puede reservar directamente con el hotel.
-checkout-busy-network-account = No se ha cobrado nada. Pague o libere las habitaciones que tiene apartadas, o vuelva a intentarlo en { minutes }. También puede reservar directamente con el hotel.
+checkout-busy-network = Se han apartado demasiadas habitaciones recientemente desde su red
+checkout-busy-network-guest = No se ha cobrado nada. Inicie sesión, o vuelva a intentarlo en { minutes }. También puede reservar directamente con el hotel.
+checkout-busy-network-account = No se ha cobrado nada. Vuelva a intentarlo en { minutes }. También puede reservar directamente con el hotel.
 checkout-again = Vuelva a enviar el formulario
 checkout-again-text = El formulario se modificó después de enviarlo.
 checkout-email-missing = Indique un correo electrónico para la confirmación.

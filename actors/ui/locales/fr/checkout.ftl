@@ -32,9 +32,9 @@ hold-room = Votre chambre vous est réservée encore { $time }
 hold-room-expired = Le délai de paiement est écoulé.
 hold-room-expired-unpaid = Le délai de paiement est écoulé. Rien n’a été débité.
 
-checkout-busy-network = Trop de chambres non payées sont retenues depuis votre réseau
-checkout-busy-network-guest = Rien n’a été débité. Réglez ou libérez les chambres qui vous sont réservées, connectez-vous, ou réessayez dans { minutes }. Vous pouvez aussi réserver directement auprès de l’hôtel.
-checkout-busy-network-account = Rien n’a été débité. Réglez ou libérez les chambres qui vous sont réservées, ou réessayez dans { minutes }. Vous pouvez aussi réserver directement auprès de l’hôtel.
+checkout-busy-network = Trop de chambres ont été retenues récemment depuis votre réseau
+checkout-busy-network-guest = Rien n’a été débité. Connectez-vous, ou réessayez dans { minutes }. Vous pouvez aussi réserver directement auprès de l’hôtel.
+checkout-busy-network-account = Rien n’a été débité. Réessayez dans { minutes }. Vous pouvez aussi réserver directement auprès de l’hôtel.
 checkout-again = Envoyez à nouveau le formulaire
 checkout-again-text = Le formulaire a été modifié après son envoi.
 checkout-email-missing = Indiquez une adresse e-mail pour la confirmation.

@@ -32,9 +32,9 @@ hold-room = お部屋をあと{ $time }確保しています
 hold-room-expired = お支払い期限が過ぎました。
 hold-room-expired-unpaid = お支払い期限が過ぎました。請求は発生していません。
 
-checkout-busy-network = お使いのネットワークから、未払いの仮予約が多数入っています
-checkout-busy-network-guest = 請求は発生していません。仮予約のお支払いまたは取り消しをするか、ログインするか、{ minutes }後にもう一度お試しください。ホテルに直接ご予約いただくこともできます。
-checkout-busy-network-account = 請求は発生していません。仮予約のお支払いまたは取り消しをするか、{ minutes }後にもう一度お試しください。ホテルに直接ご予約いただくこともできます。
+checkout-busy-network = お使いのネットワークから、最近多数の仮予約がありました
+checkout-busy-network-guest = 請求は発生していません。ログインするか、{ minutes }後にもう一度お試しください。ホテルに直接ご予約いただくこともできます。
+checkout-busy-network-account = 請求は発生していません。{ minutes }後にもう一度お試しください。ホテルに直接ご予約いただくこともできます。
 checkout-again = もう一度送信してください
 checkout-again-text = 送信後に入力内容が変更されました。
 checkout-email-missing = 予約確認書をお送りするメールアドレスを入力してください。

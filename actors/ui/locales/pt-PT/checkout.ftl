@@ -32,9 +32,9 @@ hold-room = Guardamos o seu quarto durante { $time }
 hold-room-expired = A pré-reserva expirou.
 hold-room-expired-unpaid = A pré-reserva expirou. Nada foi cobrado.
 
-checkout-busy-network = Há demasiados quartos por pagar pré-reservados a partir da sua rede
-checkout-busy-network-guest = Nada foi cobrado. Pague ou liberte os quartos que pré-reservou, inicie sessão ou tente novamente dentro de { minutes }. Também pode reservar diretamente com o hotel.
-checkout-busy-network-account = Nada foi cobrado. Pague ou liberte os quartos que pré-reservou, ou tente novamente dentro de { minutes }. Também pode reservar diretamente com o hotel.
+checkout-busy-network = Foram pré-reservados demasiados quartos recentemente a partir da sua rede
+checkout-busy-network-guest = Nada foi cobrado. Inicie sessão ou tente novamente dentro de { minutes }. Também pode reservar diretamente com o hotel.
+checkout-busy-network-account = Nada foi cobrado. Tente novamente dentro de { minutes }. Também pode reservar diretamente com o hotel.
 checkout-again = Envie novamente o formulário
 checkout-again-text = Os seus dados mudaram depois de o formulário ter sido enviado.
 checkout-email-missing = Introduza um endereço de e-mail para a confirmação.

@@ -32,9 +32,9 @@ hold-room = Seu quarto está separado por mais { $time }
 hold-room-expired = O prazo de pagamento terminou.
 hold-room-expired-unpaid = O prazo de pagamento terminou. Nada foi cobrado.
 
-checkout-busy-network = Há quartos demais separados sem pagamento a partir da sua rede
-checkout-busy-network-guest = Nada foi cobrado. Pague ou libere os quartos que você separou, entre na sua conta, ou tente novamente em { minutes }. Você também pode reservar diretamente com o hotel.
-checkout-busy-network-account = Nada foi cobrado. Pague ou libere os quartos que você separou, ou tente novamente em { minutes }. Você também pode reservar diretamente com o hotel.
+checkout-busy-network = Quartos demais foram separados recentemente a partir da sua rede
+checkout-busy-network-guest = Nada foi cobrado. Entre na sua conta, ou tente novamente em { minutes }. Você também pode reservar diretamente com o hotel.
+checkout-busy-network-account = Nada foi cobrado. Tente novamente em { minutes }. Você também pode reservar diretamente com o hotel.
 checkout-again = Envie o formulário novamente
 checkout-again-text = O formulário foi alterado depois do envio.
 checkout-email-missing = Informe um e-mail para a confirmação.
