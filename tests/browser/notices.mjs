@@ -33,6 +33,14 @@ async function seenAtField(page, id) {
   await inView(page.locator(`#${id}-note`));
 }
 
+// The checkout has what `who` has typed into an earlier one, and its address has none of it.
+async function hasTyped(page) {
+  await page.waitForLoadState();
+  const typed = await Promise.all(["name", "email", "requests"].map((name) => page.locator(`#f-${name}`).inputValue()));
+  assert.deepEqual(typed, ["Łucja Żółć", "late@guest.example", "A quiet room, please."]);
+  assert.deepEqual([...new URL(page.url()).searchParams.keys()], ["offer"]);
+}
+
 async function guest(page, hasScripts, hotel, api, day) {
   const stay = (from, nights) => `check_in=${inDays(day + from)}&check_out=${inDays(day + from + nights)}`;
   const toCheckout = async (query) => {
@@ -79,11 +87,22 @@ async function guest(page, hasScripts, hotel, api, day) {
 
   // The failure of a form: a declined card.
   await toCheckout(stay(5, 2));
+  if (hasScripts) await hasTyped(page);
   await who(page, "late@guest.example");
   await pay("4000 0000 0000 0002", "pm_card_visa_chargeDeclined");
   await seen(page, /declined the card.*Nothing was charged/);
 
   if (!hasScripts) return;
+  // The form of a booking that was made is forgotten. That of the next one is kept during a visit to the sign-in's page.
+  await choose(stay(8, 2));
+  await page.waitForLoadState();
+  assert.equal(await page.locator("#f-requests").inputValue(), "");
+  await who(page, "late@guest.example");
+  await page.getByRole("link", { name: "Sign in" }).click();
+  await arrive(page, /\/sign-in/);
+  await page.goto(SERVER_URL + new URL(page.url()).searchParams.get("next"));
+  await hasTyped(page);
+
   // The field that was tapped decides which date the calendar asks for.
   await page.goto(`${SERVER_URL}/hotels/${hotel}?${stay(10, 2)}`);
   await page.locator("#check_out").click();

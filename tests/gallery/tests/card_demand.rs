@@ -29,7 +29,7 @@ async fn checkout(site: &Site, browser: &mut Browser) -> Seen {
         PaymentTerms { due: PaymentDue::AtHotel, ..PaymentTerms::default() };
     site.as_administrator(PutHotel::new(hotel, expect)).await;
     let page = open(browser, &format!("/hotels/{}", gallery::hotel(0))).await;
-    assert!(page.has("Pay at the hotel") && !page.has("no card"), "only the checkout knows: {}", page.body);
+    assert!(!page.has("no card"), "only the checkout knows the guest's own limit: {}", page.body);
     open(browser, &format!("/checkout?offer={}", page.hidden("offer"))).await
 }
 
@@ -67,11 +67,20 @@ async fn a_limit_that_is_reached_during_the_checkout_is_explained_before_the_cod
 }
 
 #[tokio::test]
-async fn without_a_bank_the_checkout_begins_with_the_refusal() {
-    let site = Site::start().await.without_bank().await;
-    configure(&site, all_need_a_card()).await;
-    let page = checkout(&site, &mut site.browser()).await;
-    assert!(page.has("cannot be made online") && page.has("Send an enquiry"), "{}", page.body);
+async fn the_hotels_page_asks_for_the_card_on_the_nights_that_have_reached_the_share() {
+    let site = Site::start().await;
+    // One of nine rooms.
+    configure(&site, Settings { unguaranteed_rooms_percent: 12, ..Settings::default() }).await;
+    let mut browser = site.browser();
+    let page = checkout(&site, &mut browser).await;
+    let path = format!("/hotels/{}", gallery::hotel(0));
+    assert!(open(&mut site.browser(), &path).await.has("Pay at the hotel"));
+    let page = submit(&mut browser, &page.body, "/checkout/book", &GUEST[..2]).await;
+    submit(&mut browser, &page.body, "/confirm", &[("code", &mailed_code(&site, GUEST[1].1))]).await;
+    let page = open(&mut site.browser(), &path).await;
+    assert!(page.has("card as guarantee") && !page.has("Pay at the hotel"), "{}", page.body);
+    let later = format!("{path}?check_in=2025-03-20&check_out=2025-03-22");
+    assert!(open(&mut site.browser(), &later).await.has("Pay at the hotel"));
 }
 
 /// The checkout of a rate of which a part is paid in advance, at a hotel that takes transfers.
@@ -101,12 +110,26 @@ async fn the_checkout_offers_no_transfer_that_a_limit_would_refuse() {
 }
 
 #[tokio::test]
-async fn without_a_bank_the_checkout_of_a_transfer_begins_with_the_refusal() {
-    for (due, percent) in [(PaymentDue::Deposit, 30), (PaymentDue::Now, 0)] {
+async fn without_a_bank_a_stay_beyond_the_share_is_only_offered_on_enquiry() {
+    const REASON: &str = "takes no more bookings online";
+    for (due, percent) in [(PaymentDue::AtHotel, 0), (PaymentDue::Deposit, 30), (PaymentDue::Now, 0)] {
         let site = Site::start().await.without_bank().await;
+        let mut browser = site.browser();
+        let checkout = checkout_with_transfer(&site, &mut browser, due, percent).await;
         configure(&site, all_need_a_card()).await;
-        let page = checkout_with_transfer(&site, &mut site.browser(), due, percent).await;
-        assert!(page.has("cannot be made online") && page.has("Send an enquiry"), "{due:?}: {}", page.body);
+        let page = open(&mut browser, &format!("/hotels/{}", gallery::hotel(0))).await;
+        assert!(page.has(REASON) && page.has(">Enquire<") && !page.has(">Book<"), "{due:?}: {}", page.body);
+        let chosen = browser.get(&format!("/checkout?offer={}", page.hidden("offer"))).await;
+        assert!(chosen.location.starts_with("/enquire/"), "{due:?}: {}", chosen.body);
+        assert!(browser.follow(&chosen).await.has(REASON), "{due:?}");
+
+        // The share was reached while she filled in the form.
+        let mut page = book(&mut browser, &checkout, "Ada", "ada@guest.example", "").await;
+        while !page.location.is_empty() {
+            page = browser.follow(&page).await;
+        }
+        assert!(page.has(REASON) && page.has("Nothing was charged."), "{due:?}: {}", page.body);
+        assert!(page.has("value=\"ada@guest.example\"") && !page.has("This price is held"), "{}", page.body);
     }
 }
 

@@ -84,3 +84,20 @@ async fn a_confirmation_by_code_and_a_later_payment_are_announced() {
     let page = browser.follow(&paid).await;
     assert!(focused(&page).contains("We have received your payment of €"), "{}", page.body);
 }
+
+#[tokio::test]
+async fn a_wrong_code_gives_its_field_the_focus() {
+    let site = Site::start().await;
+    change(&site, |hotel| set_terms(hotel, PaymentDue::AtHotel, 0)).await;
+    let mut browser = site.browser();
+    let checkout = to_checkout(&mut browser).await;
+    let confirm = book(&mut browser, &checkout, "Ada", "ada@guest.example", "").await.location;
+    let page = open(&mut browser, &confirm).await;
+    let wrong = if mailed_code(&site, "ada@guest.example") == "111111" { "222222" } else { "111111" };
+    let page = submit(&mut browser, &page.body, "/confirm", &[("code", wrong)]).await;
+    assert!(
+        focused(&page).trim_start().starts_with("<span class=\"wrong\" id=\"f-code-note\">"),
+        "{}",
+        page.body
+    );
+}

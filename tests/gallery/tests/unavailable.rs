@@ -7,7 +7,7 @@ use gallery::STAFF_EMAIL;
 use crate::browser::{Browser, Seen, escape};
 use crate::desk_booking::open;
 use crate::site::{Site, TODAY};
-use crate::steps::{book, sign_in};
+use crate::steps::{book, sign_in, to_checkout};
 
 /// Monday, 14 April 2025.
 const DAY: Date = Date(TODAY.0 + 42);
@@ -90,7 +90,7 @@ async fn an_empty_hotel_is_never_sold_out() {
     let yesterday = format!("check_in={}&check_out={TODAY}", TODAY.plus_days(-1));
     for (query, reason) in [
         (yesterday.as_str(), "in the past"),
-        ("guests=9&rooms=9", "Not enough suitable rooms"),
+        ("guests=9&rooms=9", "whatever the dates"),
         ("guests=5", "The largest room at this hotel sleeps 4."),
     ] {
         let page = open(&mut browser, &hotel_page(query)).await;
@@ -168,5 +168,100 @@ async fn no_search_offers_a_past_date() {
     for path in ["/", "/search?city=Paris", &hotel_page("")] {
         let page = site.browser().get(path).await;
         assert!(page.has(&format!("min=\"{TODAY}\"")), "{path}: {}", page.body);
+    }
+}
+
+#[tokio::test]
+async fn a_search_without_results_gives_each_hotels_reason_and_leads_to_its_page() {
+    let site = Site::start().await;
+    let hotel = site.as_administrator(GetHotel { hotel: gallery::hotel(8) }).await;
+    for room in &hotel.room_types {
+        let change = CalendarChange { min_stay: Some(3), ..CalendarChange::default() };
+        site.as_administrator(SetCalendar::one(hotel.id, room.id, Nights { from: DAY, to: DAY }, change))
+            .await;
+    }
+    site.tick().await;
+    let page = open(&mut site.browser(), &format!("/search?city=Lisbon&{}", dates(0, 1))).await;
+    assert!(page.has("the minimum stay is 3 nights"), "{}", page.body);
+    assert!(!page.has("shorter") && !page.has("No rooms available"), "{}", page.body);
+    assert!(page.has(&format!("{}?{}", hotel.id, dates(0, 1).replace('&', "&amp;"))), "{}", page.body);
+}
+
+#[tokio::test]
+async fn a_room_type_without_an_offer_is_listed_with_its_reason() {
+    let site = Site::start().await;
+    let min_stay = |room: &RoomType| (room.sleeps == 2).then_some(3);
+    change_calendar(&site, 1, |room| CalendarChange { min_stay: min_stay(room), ..Default::default() }).await;
+    for (guests, reason) in [(2, "the minimum stay is 3 nights"), (3, "Too small for this number of guests")]
+    {
+        let page = open(&mut site.browser(), &hotel_page(&format!("{}&guests={guests}", dates(0, 2)))).await;
+        assert!(page.has("name=\"offer\"") && page.has(">Double room under the roof<"), "{}", page.body);
+        assert_eq!(page.body.matches(reason).count(), 2, "{}", page.body);
+    }
+}
+
+#[tokio::test]
+async fn her_own_hold_is_named_beside_the_rooms_that_are_free() {
+    let site = Site::start().await;
+    let mut guest = site.browser();
+    let offer = guest.get(&hotel_page(&format!("{}&guests=4", dates(0, 2)))).await.hidden("offer");
+    let checkout = open(&mut guest, &format!("/checkout?offer={offer}")).await;
+    let paying = book(&mut guest, &checkout, "Ada", "a@b.example", "pm_card_visa_chargeDeclined").await;
+    let link = format!("href=\"{}\"", paying.location.trim_end_matches("/paying"));
+    let page = open(&mut guest, &hotel_page(&dates(0, 2))).await;
+    assert!(page.has("name=\"offer\"") && page.has("You are holding") && page.has(&link), "{}", page.body);
+    let page = open(&mut site.browser(), &hotel_page(&dates(0, 2))).await;
+    assert!(page.has("Sold out for at least one") && !page.has(&link), "{}", page.body);
+}
+
+#[tokio::test]
+async fn a_party_is_offered_only_a_number_of_rooms_that_the_hotel_has() {
+    let site = Site::start().await;
+    // The hotel has six and two doubles, and one room for four.
+    for (query, rooms) in [("guests=13", None), ("guests=8&rooms=2", Some(3)), ("guests=11", Some(6))] {
+        let page = open(&mut site.browser(), &hotel_page(query)).await;
+        let offered = page.body.split_once("name=\"set\" value=\"rooms=").map(|(_, rest)| &rest[..1]);
+        assert_eq!(offered.map(|rooms| rooms.parse().unwrap()), rooms, "{query}");
+        assert!(!page.has("on these dates") && !page.has("Try searching"), "{query}: {}", page.body);
+        if let Some::<u32>(rooms) = rooms {
+            let path = hotel_page(&format!("rooms={rooms}&{query}"));
+            assert!(open(&mut site.browser(), &path).await.has("name=\"offer\""), "{query}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_day_that_cannot_be_selected_has_the_reason_in_its_label() {
+    let site = Site::start().await;
+    let closed = CalendarChange {
+        closed_to_arrival: Some(true),
+        closed_to_departure: Some(true),
+        ..CalendarChange::default()
+    };
+    change_calendar(&site, 1, |_| closed.clone()).await;
+    site.tick().await;
+    let arrival = format!("arrival={}", DAY.plus_days(-2));
+    for (query, reason) in [("month=2025-04", "cannot arrive on"), (&arrival, "cannot depart on")] {
+        let page = open(&mut site.browser(), &hotel_page(query)).await;
+        let day = page.body.split_once(&format!("<span id=\"day-{DAY}\">")).unwrap().1;
+        let label = day.split_once("</span>").unwrap().0;
+        assert!(label.contains(reason), "{label}");
+    }
+}
+
+#[tokio::test]
+async fn a_change_without_an_offer_has_the_nearest_dates_that_have_one() {
+    let site = Site::start().await;
+    let mut browser = site.browser();
+    let checkout = to_checkout(&mut browser).await;
+    let paying = book(&mut browser, &checkout, "Ada", "ada@guest.example", "pm_card_visa").await;
+    let change = format!("{}/change", browser.follow(&paying).await.location);
+    change_calendar(&site, 1, |_| CalendarChange { min_stay: Some(3), ..CalendarChange::default() }).await;
+    let page = open(&mut browser, &format!("{change}?{}&adults=1", dates(0, 2))).await;
+    let body = page.body.replace("&#x2f;", "/").replace("&amp;", "&");
+    for stay in [dates(-1, 1), dates(0, 3), dates(1, 3)] {
+        let link = body.split('"').find(|value| value.starts_with(&format!("{change}?{stay}")));
+        let link = link.unwrap_or_else(|| panic!("{stay}: {body}"));
+        assert!(link.contains("adults=1") && open(&mut browser, link).await.has("name=\"offer\""), "{link}");
     }
 }
