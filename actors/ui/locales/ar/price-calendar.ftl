@@ -8,7 +8,7 @@ calendar-months = الأشهر
 calendar-previous = الأشهر السابقة
 calendar-next = الأشهر التالية
 calendar-close = إغلاق
-calendar-legend = الليالي المشطوبة غير متاحة.
+calendar-legend = الليالي المشطوبة غير متاحة. الأيام الرمادية لا تسمح بالوصول أو المغادرة.
 calendar-note = أقل سعر لليلة واحدة بعملة { $currency } لـ { party }، شاملًا الضرائب والرسوم.
 calendar-note-local-taxes = أقل سعر لليلة واحدة بعملة { $currency } لـ { party }، دون الضرائب التي تُدفع في الفندق.
 

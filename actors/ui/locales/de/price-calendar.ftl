@@ -8,7 +8,7 @@ calendar-months = Monate
 calendar-previous = Früher
 calendar-next = Später
 calendar-close = Schließen
-calendar-legend = Durchgestrichene Nächte sind nicht verfügbar.
+calendar-legend = Durchgestrichene Nächte sind nicht verfügbar. An grauen Tagen ist keine An- oder Abreise möglich.
 calendar-note = Günstigster Preis für eine Nacht in { $currency } für { party }, inklusive Steuern und Gebühren.
 calendar-note-local-taxes = Günstigster Preis für eine Nacht in { $currency } für { party }, ohne die Abgaben, die Sie im Hotel zahlen.
 

@@ -8,7 +8,7 @@ calendar-months = Months
 calendar-previous = Earlier
 calendar-next = Later
 calendar-close = Close
-calendar-legend = Crossed-out nights are not available.
+calendar-legend = Crossed-out nights are not available. Grey days do not allow an arrival or a departure.
 calendar-note = Lowest price for one night in { $currency } for { party }, including taxes and fees.
 calendar-note-local-taxes = Lowest price for one night in { $currency } for { party }, without the taxes that you pay at the hotel.
 

@@ -8,7 +8,7 @@ calendar-months = Meses
 calendar-previous = Meses anteriores
 calendar-next = Meses siguientes
 calendar-close = Cerrar
-calendar-legend = Las noches tachadas no están disponibles.
+calendar-legend = Las noches tachadas no están disponibles. Los días en gris no permiten la llegada o la salida.
 calendar-note = Precio más bajo por una noche en { $currency } para { party }, impuestos y tasas incluidos.
 calendar-note-local-taxes = Precio más bajo por una noche en { $currency } para { party }, sin las tasas que se pagan en el hotel.
 

@@ -8,7 +8,7 @@ calendar-months = Mois
 calendar-previous = Mois précédents
 calendar-next = Mois suivants
 calendar-close = Fermer
-calendar-legend = Les nuits barrées ne sont pas disponibles.
+calendar-legend = Les nuits barrées ne sont pas disponibles. Les jours en gris ne permettent pas d’arriver ou de partir.
 calendar-note = Prix le plus bas pour une nuit en { $currency } pour { party }, taxes et frais compris.
 calendar-note-local-taxes = Prix le plus bas pour une nuit en { $currency } pour { party }, hors taxes à régler à l’hôtel.
 

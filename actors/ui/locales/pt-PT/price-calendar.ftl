@@ -8,7 +8,7 @@ calendar-months = Meses
 calendar-previous = Antes
 calendar-next = Depois
 calendar-close = Fechar
-calendar-legend = As noites riscadas não estão disponíveis.
+calendar-legend = As noites riscadas não estão disponíveis. Os dias a cinzento não permitem a chegada ou a partida.
 calendar-note = Preço mais baixo de uma noite, em { $currency }, para { party }, com impostos e taxas.
 calendar-note-local-taxes = Preço mais baixo de uma noite, em { $currency }, para { party }, sem as taxas a pagar no hotel.
 

@@ -8,7 +8,7 @@ calendar-months = Meses
 calendar-previous = Meses anteriores
 calendar-next = Próximos meses
 calendar-close = Fechar
-calendar-legend = As noites riscadas não estão disponíveis.
+calendar-legend = As noites riscadas não estão disponíveis. Os dias em cinza não permitem a chegada ou a saída.
 calendar-note = Menor preço por uma noite em { $currency } para { party }, com impostos e taxas incluídos.
 calendar-note-local-taxes = Menor preço por uma noite em { $currency } para { party }, sem as taxas pagas no hotel.
 

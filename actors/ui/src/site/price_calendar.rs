@@ -184,7 +184,11 @@ impl Picker<'_> {
                 let set = format!("arrival={date}&{}", month(first));
                 (Some(set), text!(self.locale, "calendar-check-in", date = day, price = price))
             }
-            (_, Some(price)) => (None, text!(self.locale, "calendar-night", date = day, price = price)),
+            (_, Some(price)) => {
+                let night = text!(self.locale, "calendar-night", date = day, price = price);
+                let reason = self.obstacle(date).map(|reason| wording::for_guests(self.locale, &reason));
+                (None, [night].into_iter().chain(reason).collect::<Vec<_>>().join(" · "))
+            }
             (_, None) => (None, text!(self.locale, "calendar-closed", date = day)),
         };
         Day {
@@ -195,6 +199,14 @@ impl Picker<'_> {
             selected: self.is_selected(date),
             set,
             label,
+        }
+    }
+
+    /// Why a day with a price cannot be selected. The selected check-in date has no reason.
+    fn obstacle(&self, day: Date) -> Option<Unavailable> {
+        match self.departures.as_ref().filter(|_| self.is_within_reach(day)) {
+            Some((_, tried)) => tried.iter().find(|one| one.stay.check_out() == day)?.unavailable,
+            None => Some(Unavailable::Restricted(Restriction::ClosedToArrival { day })),
         }
     }
 
