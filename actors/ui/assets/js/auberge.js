@@ -392,6 +392,29 @@
     });
   }
 
+  // The tab keeps what a guest has typed at checkout for an hour, because a lost room, an expired price or a sign-in leads to a new form.
+  try {
+    const forget = () => sessionStorage.removeItem("guest"), { until, typed } = JSON.parse(sessionStorage.getItem("guest")) ?? {};
+    const kept = until > Date.now() ? typed : {};
+    if (!(until > Date.now()) || location.pathname.startsWith("/bookings/")) forget();
+    document.querySelector("form[action='/sign-out']")?.addEventListener("submit", forget);
+    for (const { elements: [...fields], form } of all("fieldset[data-kept]")) {
+      const isEdited = (field) => field.value !== (field.defaultValue ?? "");
+      for (const field of fields.filter((one) => kept[one.name] && !isEdited(one))) {
+        // Another hotel may not offer this time of arrival.
+        if (field.options && ![...field.options].some(({ value }) => value === kept[field.name])) continue;
+        field.value = kept[field.name];
+        field.closest("details")?.setAttribute("open", "");
+      }
+      const keep = () => {
+        for (const field of fields.filter((one) => one.name in kept || isEdited(one))) kept[field.name] = field.value;
+        if (Object.keys(kept).length) sessionStorage.setItem("guest", JSON.stringify({ until: Date.now() + 3_600_000, typed: kept }));
+      };
+      for (const type of ["input", "submit"]) form.addEventListener(type, keep);
+      keep();
+    }
+  } catch { /* The browser allows no storage. */ }
+
   // Other extras are another offer, with its own page. Its prices replace these, so that what was typed stays.
   for (const extras of all("[data-extras]")) {
     let request;
@@ -410,6 +433,7 @@
         const prices = all("[data-price]", page);
         all("[data-price]").forEach((price, at) => price.replaceChildren(...prices[at].childNodes));
         history.replaceState(null, "", response.url);
+        document.querySelector("a[href^='/sign-in']")?.replaceWith(page.querySelector("a[href^='/sign-in']") ?? "");
       } catch { /* Aborted or offline: the server shows the new total before it charges. */ }
     });
   }
