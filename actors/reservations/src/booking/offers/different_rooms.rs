@@ -101,7 +101,7 @@ fn for_one_room(
     for (place, rooms) in room_nights::of_nights(others).taken {
         own.taken.entry(place).and_modify(|taken| *taken = taken.saturating_sub(rooms));
     }
-    let mut found = Sale::new(shop, request.stay, Some(&own))?.offers(request.guests, &children, 1);
+    let mut found = Sale::new(shop, request.stay, Some(&own))?.offers(request.guests, &children, 1).0;
     for offer in found.iter_mut().flatten() {
         let part = |booked_part: &BookedPart| {
             if booked_part == changed {

@@ -21,8 +21,9 @@ use domain::{Hotel, RoomTypeId, StayDates};
 use group::View;
 use protocol::Principal;
 
-use self::sale::{Own, Sale, Shop, Stock};
+use self::sale::{Own, Sale, Shop};
 use crate::booking::compulsory_charges;
+use crate::booking::sale::unpaid;
 use crate::folio::split;
 use crate::frame::{access, clock, zone};
 use crate::inventory::booking_window::BookingWindow;
@@ -30,6 +31,8 @@ use crate::records::{BANK, SETTINGS};
 
 /// The offers for a stay, or the reason why it has none.
 type Found = Result<Vec<Offer>, Unavailable>;
+/// See [`Offers::unsold`].
+type Unsold = Vec<(RoomTypeId, Unavailable)>;
 
 #[group::handler]
 pub(crate) fn get_offers(
@@ -46,8 +49,9 @@ pub(crate) fn get_offers(
     let shop = shop(view, caller, hotel, request, reservation.as_ref())?;
     let reservation =
         reservation.map(|reservation| split::for_change(reservation, request.changed_room)).transpose()?;
+    let mut unsold = Vec::new();
     let found = match &reservation {
-        None if request.chosen_rooms.is_empty() => for_new_booking(&shop, request)?,
+        None if request.chosen_rooms.is_empty() => for_new_booking(&shop, request, &mut unsold)?,
         None => different_rooms::chosen(&shop, &request.chosen_rooms)?,
         Some(reservation) if reservation.parts.len() == 1 => for_change(&shop, request, reservation)?,
         Some(reservation) => different_rooms::for_change(&shop, request, reservation)?,
@@ -69,7 +73,15 @@ pub(crate) fn get_offers(
         .map_err(Refusal::Invalid)?;
     }
     shop.company.limit(&mut offers)?;
-    Ok(Offers { time_zone: hotel.time_zone.clone(), offers, unavailable })
+    let needs_card = request.change_of.is_none() && needs_card(&shop, &offers);
+    Ok(Offers { time_zone: hotel.time_zone.clone(), offers, unavailable, unsold, needs_card })
+}
+
+/// See [`Offers::needs_card`]. All offers are for the same dates and number of rooms.
+fn needs_card(shop: &Shop<'_>, offers: &[Offer]) -> bool {
+    let lacks_card = |quote: &&Quote| !shop.has_bank || (quote.due_now() == 0 && !quote.saves_card());
+    let mut quotes = offers.iter().map(|offer| &offer.quote).filter(|quote| !quote.routing.bills_rooms());
+    quotes.find(lacks_card).is_some_and(|quote| unpaid::exceeds_share(shop.view, shop.hotel, quote))
 }
 
 /// The room types in which a visitor is offered no room for one guest, each with its reason. `None` if the dates are refused.
@@ -80,9 +92,7 @@ pub(crate) fn unsold(
 ) -> Option<BTreeMap<RoomTypeId, Unavailable>> {
     let (visitor, request) = (Principal::anonymous(), GetOffers::new(hotel.id, stay, 1, 1));
     let shop = shop(view, &visitor, hotel, &request, None).ok()?;
-    let sale = Sale::new(&shop, stay, None).ok()?;
-    let why = |stock: &Stock<'_>| Some((stock.room_type.id, sale.offers_of(stock, None, 1, &[], 1).err()?));
-    Some(sale.stock.iter().filter_map(why).collect())
+    Some(Sale::new(&shop, stay, None).ok()?.offers(1, &[], 1).1.into_iter().collect())
 }
 
 /// Checks a request, and returns the context of its offers. `reservation` is the one being changed.
@@ -131,10 +141,11 @@ fn shop<'a>(
     })
 }
 
-fn for_new_booking(shop: &Shop<'_>, request: &GetOffers) -> Result<Found, Refusal> {
+fn for_new_booking(shop: &Shop<'_>, request: &GetOffers, unsold: &mut Unsold) -> Result<Found, Refusal> {
     let children = checked_children(request, None)?;
     let sale = Sale::new(shop, request.stay, None)?;
-    let identical = sale.offers(request.guests, &children, request.rooms);
+    let (identical, reasons) = sale.offers(request.guests, &children, request.rooms);
+    *unsold = reasons;
     let cheapest = identical.iter().flatten().map(|offer| offer.quote.total).min();
     Ok(match different_rooms::cheapest(&sale, request.guests, &children, request.rooms, cheapest) {
         Some(combination) => Ok(identical.into_iter().flatten().chain([combination]).collect()),
@@ -145,7 +156,7 @@ fn for_new_booking(shop: &Shop<'_>, request: &GetOffers) -> Result<Found, Refusa
 fn for_change(shop: &Shop<'_>, request: &GetOffers, reservation: &Reservation) -> Result<Found, Refusal> {
     let children = checked_children(request, Some(&reservation.as_quote()))?;
     let own = Own::new(shop, reservation, &reservation.parts[0]);
-    Ok(Sale::new(shop, request.stay, Some(&own))?.offers(request.guests, &children, request.rooms))
+    Ok(Sale::new(shop, request.stay, Some(&own))?.offers(request.guests, &children, request.rooms).0)
 }
 
 fn checked_children(request: &GetOffers, booked: Option<&Quote>) -> Result<Vec<u8>, Refusal> {

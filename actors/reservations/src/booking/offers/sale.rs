@@ -16,7 +16,7 @@ use protocol::{Principal, Timestamp};
 use super::discounts;
 use super::discounts::Discounts;
 use super::nightly::StayToPrice;
-use super::reasons;
+use super::{Found, Unsold, reasons};
 use crate::booking::cancel::cancelled_by;
 use crate::booking::change::{dates, kept_nights, terms};
 use crate::booking::compulsory_charges;
@@ -168,10 +168,15 @@ impl<'a> Sale<'a> {
         })
     }
 
-    /// By room type and rate plan, in the hotel's order.
-    pub fn offers(&self, guests: u32, children: &[u8], rooms: u32) -> Result<Vec<Offer>, Unavailable> {
-        let by_type = self.stock.iter().map(|stock| self.offers_of(stock, None, guests, children, rooms));
-        Ok(reasons::offers_or_nearest(by_type)?.into_iter().flatten().collect())
+    /// By room type and rate plan, in the hotel's order; and the reason of each room type that has none.
+    pub fn offers(&self, guests: u32, children: &[u8], rooms: u32) -> (Found, Unsold) {
+        let mut unsold = Vec::new();
+        let by_type = self.stock.iter().map(|stock| {
+            let offers = self.offers_of(stock, None, guests, children, rooms);
+            offers.inspect_err(|reason| unsold.push((stock.room_type.id, *reason)))
+        });
+        let found = reasons::offers_or_nearest(by_type).map(|offers| offers.into_iter().flatten().collect());
+        (found, unsold)
     }
 
     /// The error of [`Self::offers`]. It prices no more room types than it needs to.

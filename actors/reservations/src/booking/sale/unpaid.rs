@@ -8,9 +8,10 @@
 use std::collections::BTreeMap;
 
 use contracts::payments::BankMode;
-use contracts::reservations::{Refusal, Reservation, Status, Stay, StayChange, UnpaidLimit};
+use contracts::reservations::{Quote, Refusal, Reservation, Status, Stay, StayChange, UnpaidLimit};
 use domain::email::mailbox;
-use domain::{Date, HotelId, PaymentDue, ReservationId, StayDates};
+use domain::{Date, Hotel, HotelId, PaymentDue, ReservationId, StayDates};
+use group::View;
 use protocol::Timestamp;
 
 use super::deposit;
@@ -19,7 +20,7 @@ use crate::booking::indexes::UNPAID;
 use crate::booking::trees::UnpaidRow;
 use crate::folio::Posting;
 use crate::frame::access;
-use crate::records::{BANK, HOTELS, short_hash};
+use crate::records::{BANK, HOTELS, SETTINGS, short_hash};
 use crate::{Turn, frame};
 
 /// At a large hotel, one network may book as many room nights without a card as the whole hotel has in so many nights.
@@ -234,18 +235,7 @@ pub(in crate::booking) fn exceeded(
     let hotel = turn.get(&HOTELS, &hotel)?.hotel;
     let (all, most) = (hotel.rooms_on_sale(), settings.unguaranteed_rooms_max(&hotel));
     let stay = StayDates::new(own.check_in, check_out).ok()?;
-    // Whether these rooms and those of `rows` are more than `most` on any night.
-    let exceeds = |rows: &[Entry], most: Option<u64>| {
-        let rooms_on = |night: Date| {
-            let rows = rows.iter().filter(|((_, end, _), other)| (other.check_in..*end).contains(&night));
-            rows.map(|(_, other)| other)
-                .chain([&own])
-                .map(|row| u64::from(row.unguaranteed_rooms))
-                .sum::<u64>()
-        };
-        most.is_some_and(|most| stay.nights().any(|night| rooms_on(night) > most))
-    };
-    if exceeds(&others, most) {
+    if exceeds(&others, stay, own.unguaranteed_rooms, most) {
         return Some(UnpaidLimit::OfHotel);
     }
     // A booking with a payment is no longer counted by its network.
@@ -255,6 +245,25 @@ pub(in crate::booking) fn exceeded(
         others.iter().map(|(_, row)| row).chain([&own]).map(|row| u64::from(row.room_nights)).sum();
     let of_guests = u64::from(settings.guest_unpaid_room_nights_max) * u64::from(NETWORK_NIGHTS_FACTOR);
     let is_over = room_nights > of_guests.max(all * HOTEL_NIGHTS_MAX)
-        || exceeds(&others, most.map(|most| most.div_ceil(2)));
+        || exceeds(&others, stay, own.unguaranteed_rooms, most.map(|most| most.div_ceil(2)));
     is_over.then_some(UnpaidLimit::OfHotel)
+}
+
+/// Whether the rooms of a quote exceed the hotel's share of rooms without a card. The other limits depend on the visitor.
+pub(in crate::booking) fn exceeds_share(view: &View<'_>, hotel: &Hotel, quote: &Quote) -> bool {
+    let most = view.get(&SETTINGS, &0).unwrap_or_default().unguaranteed_rooms_max(hotel);
+    let after = (hotel.id, quote.stay.check_in(), ReservationId(u128::MAX));
+    let last = quote.stay.check_out().plus_days(StayDates::NIGHTS_MAX);
+    let rows =
+        view.scan_after(&UNPAID, &(hotel.id,), &after, false).take_while(|((_, end, _), _)| *end < last);
+    most.is_some() && exceeds(&rows.collect::<Vec<_>>(), quote.stay, quote.rooms, most)
+}
+
+/// Whether so many rooms without a card and those of `rows` are more than `most` on any night.
+fn exceeds(rows: &[Entry], stay: StayDates, rooms: u32, most: Option<u64>) -> bool {
+    let rooms_on = |night: Date| {
+        let rows = rows.iter().filter(|((_, end, _), other)| (other.check_in..*end).contains(&night));
+        rows.map(|(_, other)| other.unguaranteed_rooms).chain([rooms]).map(u64::from).sum::<u64>()
+    };
+    most.is_some_and(|most| stay.nights().any(|night| rooms_on(night) > most))
 }

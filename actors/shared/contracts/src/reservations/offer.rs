@@ -296,7 +296,7 @@ pub fn kept_children(children: Vec<u8>, before: u32, after: u32) -> Vec<u8> {
 }
 
 /// A hotel's offers for a stay.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Default)]
 pub struct Offers {
     /// The hotel's time zone.
     pub time_zone: String,
@@ -305,4 +305,9 @@ pub struct Offers {
     pub offers: Vec<Offer>,
     /// Why there are none.
     pub unavailable: Option<super::Unavailable>,
+    /// For a new booking: each room type on sale that has no offer of identical rooms, with its reason.
+    pub unsold: Vec<(RoomTypeId, super::Unavailable)>,
+    /// Whether a visitor's new booking would exceed the hotel's share of rooms without a card, with an offer that asks for none. It then
+    /// needs one as a guarantee, and is refused if there is no bank.
+    pub needs_card: bool,
 }
