@@ -2,6 +2,7 @@ enquiry-title = Anfrage senden
 enquiry-ask = Anfragen
 enquiry-offer = Sie können nicht online buchen? Fragen Sie das Hotel.
 enquiry-not-booked = Diese Buchung ist online gerade nicht möglich
+enquiry-limit = Für diese Termine nimmt das Hotel online keine weiteren Buchungen an. Bitte senden Sie ihm eine Anfrage.
 enquiry-intro = Sagen Sie dem Hotel, was Sie brauchen. Eine Anfrage ist kostenlos und reserviert nichts. Wenn das Hotel Zimmer für Sie hat, erhalten Sie ein Angebot per E-Mail.
 enquiry-children = Alter der Kinder
 enquiry-children-hint = Zum Beispiel: 4, 9

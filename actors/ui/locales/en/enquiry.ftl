@@ -4,6 +4,7 @@ enquiry-title = Send an enquiry
 enquiry-ask = Enquire
 enquiry-offer = Cannot book online? Ask the hotel.
 enquiry-not-booked = This cannot be booked online at the moment
+enquiry-limit = For these dates, the hotel takes no more bookings online. Please send it an enquiry.
 enquiry-intro = Tell the hotel what you need. An enquiry is free of charge, and reserves nothing. If the hotel has rooms for you, it emails you an offer.
 enquiry-children = Children’s ages
 enquiry-children-hint = For example: 4, 9

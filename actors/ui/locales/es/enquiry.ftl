@@ -2,6 +2,7 @@ enquiry-title = Enviar una solicitud
 enquiry-ask = Consultar
 enquiry-offer = ¿No puede reservar en línea? Consulte al hotel.
 enquiry-not-booked = Esta reserva no puede hacerse en línea en este momento
+enquiry-limit = Para estas fechas, el hotel no acepta más reservas en línea. Envíele una solicitud.
 enquiry-intro = Indique al hotel lo que necesita. Una solicitud es gratuita y no reserva nada. Si el hotel tiene habitaciones para usted, le enviará una oferta por correo electrónico.
 enquiry-children = Edades de los niños
 enquiry-children-hint = Por ejemplo: 4, 9

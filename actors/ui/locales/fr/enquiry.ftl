@@ -2,6 +2,7 @@ enquiry-title = Envoyer une demande
 enquiry-ask = Demander
 enquiry-offer = Vous ne pouvez pas réserver en ligne ? Adressez-vous à l’hôtel.
 enquiry-not-booked = Cette réservation n’est pas possible en ligne pour le moment
+enquiry-limit = Pour ces dates, l’hôtel n’accepte plus de réservations en ligne. Veuillez lui envoyer une demande.
 enquiry-intro = Indiquez à l’hôtel ce dont vous avez besoin. Une demande est gratuite et ne réserve rien. Si l’hôtel a des chambres pour vous, il vous envoie une offre par e-mail.
 enquiry-children = Âge des enfants
 enquiry-children-hint = Par exemple : 4, 9

@@ -2,6 +2,7 @@ enquiry-title = Invia una richiesta
 enquiry-ask = Richiedi
 enquiry-offer = Non riesce a prenotare online? Chieda all’hotel.
 enquiry-not-booked = Al momento non è prenotabile online
+enquiry-limit = Per queste date l’hotel non accetta altre prenotazioni online. Invii una richiesta.
 enquiry-intro = Dica all’hotel di cosa ha bisogno. La richiesta è gratuita e non riserva nulla. Se ha camere per lei, l’hotel le invia un’offerta per e-mail.
 enquiry-children = Età dei bambini
 enquiry-children-hint = Ad esempio: 4, 9

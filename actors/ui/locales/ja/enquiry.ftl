@@ -2,6 +2,7 @@ enquiry-title = ホテルに問い合わせる
 enquiry-ask = 問い合わせ
 enquiry-offer = オンラインで予約できない場合は、ホテルにお問い合わせください。
 enquiry-not-booked = 現在、この内容ではオンラインでご予約いただけません
+enquiry-limit = この日程のオンライン予約の受付は終了しました。ホテルにお問い合わせください。
 enquiry-intro = ご希望をホテルにお知らせください。お問い合わせは無料で、客室は確保されません。ご用意できる場合は、ホテルからメールでご案内します。
 enquiry-children = お子様の年齢
 enquiry-children-hint = 例：4, 9

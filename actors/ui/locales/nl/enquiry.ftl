@@ -2,6 +2,7 @@ enquiry-title = Aanvraag sturen
 enquiry-ask = Aanvragen
 enquiry-offer = Lukt online boeken niet? Vraag het hotel.
 enquiry-not-booked = Dit is nu niet online te boeken
+enquiry-limit = Voor deze data neemt het hotel online geen boekingen meer aan. Stuur het een aanvraag.
 enquiry-intro = Laat het hotel weten wat u zoekt. Een aanvraag is gratis en er wordt niets gereserveerd. Heeft het hotel kamers voor u, dan mailt het u een offerte.
 enquiry-children = Leeftijd kinderen
 enquiry-children-hint = Bijvoorbeeld: 4, 9

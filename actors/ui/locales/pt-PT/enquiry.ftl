@@ -2,6 +2,7 @@ enquiry-title = Enviar um pedido
 enquiry-ask = Consultar
 enquiry-offer = Não consegue reservar online? Pergunte ao hotel.
 enquiry-not-booked = De momento, não é possível fazer esta reserva online
+enquiry-limit = Para estas datas, o hotel não aceita mais reservas online. Envie-lhe um pedido.
 enquiry-intro = Diga ao hotel de que precisa. O pedido é gratuito e não reserva nada. Se o hotel tiver quartos para si, envia-lhe uma proposta por e-mail.
 enquiry-children = Idades das crianças
 enquiry-children-hint = Por exemplo: 4, 9

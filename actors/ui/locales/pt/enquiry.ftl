@@ -2,6 +2,7 @@ enquiry-title = Enviar uma solicitação
 enquiry-ask = Consultar
 enquiry-offer = Não consegue reservar on-line? Consulte o hotel.
 enquiry-not-booked = Esta reserva não pode ser feita on-line no momento
+enquiry-limit = Para estas datas, o hotel não aceita mais reservas on-line. Envie uma solicitação.
 enquiry-intro = Diga ao hotel do que você precisa. Uma solicitação é gratuita e não reserva nada. Se o hotel tiver quartos para você, enviará uma oferta por e-mail.
 enquiry-children = Idades das crianças
 enquiry-children-hint = Por exemplo: 4, 9

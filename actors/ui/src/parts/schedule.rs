@@ -80,6 +80,11 @@ impl Schedule {
         Self { has_account: hotel.invoicing.iban.is_some(), ..Self::of_offer(quote) }
     }
 
+    /// The same with a card as a guarantee, if a limit demands one.
+    pub fn guaranteed(self, needs_card: bool) -> Self {
+        Self { has_card: self.has_card || needs_card, ..self }
+    }
+
     /// Whether a guest can finish such a booking without staff. Unless a card is charged, it takes a code by email.
     pub const fn is_bookable(&self, delivers_codes: bool) -> bool {
         if self.is_deferred() { self.has_account && delivers_codes } else { self.now > 0 || delivers_codes }

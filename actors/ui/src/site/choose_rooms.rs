@@ -3,6 +3,8 @@
 //! Its address has the search, `in` for each guest (the number of the room; adults first, then children in the order of the search),
 //! and `rate1`, `rate2`, … for the rooms. `priced` has the rooms of the guests for which the page showed its prices.
 
+use std::iter::zip;
+
 use contracts::reservations::{GetOffers, Quote, Refusal, RoomChoice};
 use domain::party::{INFANT_BELOW_AGE, RoomParty, distribute};
 use domain::{HotelId, RatePlanId, StayDates, combination};
@@ -92,10 +94,9 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         search.is_valid() && combination::is_searched(search.guests.into(), search.rooms.into());
     let Some(stay) = search.stay.filter(|_| is_possible) else { return Ok(context.redirect(&back_href)) };
     // The hotel's page explains a code or dates that are not accepted.
-    let hotel::Found { offers, notice: refusal, unavailable } =
-        hotel::offers(&context, id, stay, &search).await?;
+    let hotel::Found { reply, notice: refusal, .. } = hotel::offers(&mut context, id, stay, &search).await?;
     match refusal {
-        Some(_) if offers.is_empty() => return Ok(context.redirect(&back_href)),
+        Some(_) if reply.offers.is_empty() => return Ok(context.redirect(&back_href)),
         Some(_) => search.promo_code.clear(),
         None => {}
     }
@@ -135,11 +136,11 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         hotel_id: id.to_string(),
         back_href,
         notice,
-        reason: unavailable.filter(|_| quote.is_none()).map(|(_, why)| wording::for_guests(locale, &why)),
+        reason: reply.unavailable.filter(|_| quote.is_none()).map(|why| wording::for_guests(locale, &why)),
         nights: stay.length(),
         search: &search,
         places: &places,
-        rooms: rooms.iter().zip(&parties).map(|(room, party)| room.view(&context, &hotel, party)).collect(),
+        rooms: zip(&rooms, &parties).map(|(room, party)| room.view(&shop, party, reply.needs_card)).collect(),
         kept: (0..parties.len()).map(kept).collect(),
     };
     context.show(&text!(locale, "choose-title"), &view)
@@ -203,12 +204,13 @@ impl Room {
             .or_else(|| self.quotes.iter().min_by_key(|quote| quote.total))
     }
 
-    fn view<'a>(&'a self, context: &PageContext, hotel: &'a HotelView, party: &RoomParty) -> RoomView<'a> {
+    fn view<'a>(&'a self, shop: &Shop<'_, 'a>, party: &RoomParty, needs_card: bool) -> RoomView<'a> {
+        let Shop { context, hotel, .. } = *shop;
         let rate = |quote: &'a Quote| RoomRate {
             room: hotel.text(&quote.room_name),
             lang: hotel.language_of(&quote.room_name),
             chosen: self.chosen() == Some(quote),
-            rate: Rate::new(context, hotel, quote, quote.rate_plan.to_string()),
+            rate: Rate::new(context, hotel, quote, needs_card),
         };
         RoomView {
             people: party::of_room(context.locale, party),
@@ -218,14 +220,14 @@ impl Room {
 }
 
 /// Reads offers for the dates and the code of the search.
-struct Shop<'a> {
+struct Shop<'a, 'h> {
     context: &'a PageContext,
-    hotel: &'a HotelView,
+    hotel: &'h HotelView,
     stay: StayDates,
     promo_code: &'a str,
 }
 
-impl Shop<'_> {
+impl Shop<'_, '_> {
     async fn rooms(&self, parties: &[RoomParty], fields: &Fields) -> Result<Vec<Room>, PageError> {
         let mut rooms = Vec::new();
         for (index, party) in parties.iter().enumerate() {

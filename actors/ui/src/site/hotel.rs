@@ -3,7 +3,7 @@
 //! The search, the calendar and the rooms are one form, so that every button acts on the values that are shown. See [`Pressed`].
 
 use contracts::Explain;
-use contracts::reservations::{BlockInvitation, GetOffers, Offer, Quote, Refusal, Unavailable};
+use contracts::reservations::{BlockInvitation, GetOffers, Offer, Offers, Quote, Refusal};
 use contracts::search::ListPhotos;
 use domain::{Hotel, HotelId, Money, StayDates};
 use group::Failure;
@@ -17,7 +17,7 @@ use super::hotel_reviews::{self, Reviews};
 use super::price_calendar::{self, PriceCalendar};
 use super::room_details::RoomDetails;
 use super::search::SearchForm;
-use super::unavailable::{self, NoOffers};
+use super::unavailable::{self, NoOffers, UnsoldRoom};
 use super::{checkout, choose_rooms, invitation, lookup, sealed_offer, structured_data};
 use crate::kit::{Fields, Form, Locale, PageContext, PageError, escape, format, or_refusal, template, text};
 use crate::parts::party::taxes_at_hotel;
@@ -53,10 +53,12 @@ struct HotelPage<'a> {
     invitation: Option<BlockInvitation>,
     reviews: Option<Reviews>,
     rooms: Vec<Room<'a>>,
+    unsold: Vec<UnsoldRoom<'a>>,
     /// The cheapest different rooms for the party, and their lines.
     combination: Option<Rate<'a>>,
     combined: Vec<RoomLine>,
     can_choose: bool,
+    is_on_enquiry: bool,
     nights: u32,
     notice: Option<String>,
     /// A rate was pressed whose price was for another search.
@@ -104,7 +106,7 @@ struct Room<'a> {
 /// The price and the terms of an offer.
 #[derive(Serialize)]
 pub(super) struct Rate<'a> {
-    /// The value of its button.
+    /// The value of its button: the id of the rate plan, or the sealed offer.
     value: String,
     name: &'a str,
     lang: &'a str,
@@ -127,11 +129,11 @@ pub(super) struct Rate<'a> {
 /// The result of a search.
 #[derive(Default)]
 pub(super) struct Found {
-    pub offers: Vec<Offer>,
+    pub reply: Offers,
     /// Why the search was refused, or its code is left out.
     pub notice: Option<String>,
-    /// The request that has no offers, and the reason.
-    pub unavailable: Option<(GetOffers, Unavailable)>,
+    /// Absent after a refusal.
+    pub request: Option<GetOffers>,
 }
 
 #[handler]
@@ -157,10 +159,11 @@ pub(super) async fn page(
     let invitation = invitation::read(&context, id, &mut fields).await;
     let search = SearchForm::from_fields(&fields, context.hotel_now, context.locale)
         .for_zones([&*hotel.profile.time_zone], context.hotel_now);
-    let Found { offers, notice, unavailable } = match search.stay.filter(|_| search.is_valid()) {
-        Some(stay) => offers(&context, id, stay, &search).await?,
+    let Found { reply, notice, request } = match search.stay.filter(|_| search.is_valid()) {
+        Some(stay) => offers(&mut context, id, stay, &search).await?,
         None => Found::default(),
     };
+    let Offers { offers, unavailable, unsold, needs_card, .. } = reply;
     let quotes = || offers.iter().map(|offer| &offer.quote);
     if let Some(sealed) = &pressed.offer
         && let Some((shown, _)) = sealed_offer::open(&context, sealed)
@@ -177,9 +180,9 @@ pub(super) async fn page(
     let profile = &hotel.profile;
     let locale = context.locale;
     let now = context.hotel_now;
-    let no_offers = match unavailable {
+    let no_offers = match request.zip(unavailable) {
         Some((request, reason)) => {
-            Some(unavailable::explain(&mut context, profile, request, reason, invitation.is_some()).await)
+            Some(unavailable::explain(&context, profile, request, reason, invitation.is_some()).await)
         }
         None => None,
     };
@@ -196,6 +199,8 @@ pub(super) async fn page(
     let guests = domain::combination::GUESTS_MAX;
     let most = domain::combination::ROOMS_MAX;
     let limits = too_many.then(|| text!(locale, "hotel-combination-limits", guests = guests, rooms = most));
+    let sealed = |quote| sealed_offer::seal(&context, quote);
+    let rate = |quote| Rate { value: sealed(quote), ..Rate::new(&context, &hotel, quote, needs_card) };
     let view = HotelPage {
         meta_description: description,
         structured_data: structured_data::hotel(&context.site, &hotel),
@@ -223,12 +228,13 @@ pub(super) async fn page(
         calendar: calendar.filter(|_| profile.active && invitation.is_none()),
         invitation,
         reviews,
-        rooms: rooms(&context, &hotel, &offers, &uploads),
-        combination: combination
-            .map(|quote| Rate::new(&context, &hotel, quote, sealed_offer::seal(&context, quote))),
+        rooms: rooms(&hotel, &offers, &uploads, rate),
+        unsold: unsold.iter().filter_map(|(id, why)| unavailable::room(locale, &hotel, *id, *why)).collect(),
+        combination: combination.map(rate),
         combined: combination
             .map_or_else(Vec::new, |quote| RoomLine::all(quote, &quote.stays(&[], 0), &hotel, now)),
         can_choose,
+        is_on_enquiry: needs_card && !context.site.has_bank(),
         nights: search.stay.map_or(1, |stay| stay.length()),
         notice: notice.or(limits),
         is_outdated: pressed.offer.is_some(),
@@ -271,7 +277,7 @@ fn photos(profile: &Hotel, uploads: &[contracts::search::Photo]) -> Vec<Photo> {
 }
 
 pub(super) async fn offers(
-    context: &PageContext,
+    context: &mut PageContext,
     hotel: HotelId,
     stay: StayDates,
     search: &SearchForm,
@@ -290,11 +296,10 @@ pub(super) async fn offers(
         reply => (reply, None),
     };
     match or_refusal(reply)? {
-        Ok(reply) => Ok(Found {
-            offers: reply.offers,
-            notice,
-            unavailable: reply.unavailable.map(|reason| (request, reason)),
-        }),
+        Ok(public) => {
+            let reply = unavailable::as_holder(context, &request, &public).await.unwrap_or(public);
+            Ok(Found { reply, notice, request: Some(request) })
+        }
         Err(Refusal::NoSuchHotel) => Err(PageError::NotFound),
         Err(refusal) => {
             Ok(Found { notice: Some(wording::for_guests(context.locale, &refusal)), ..Found::default() })
@@ -320,17 +325,17 @@ fn location(locale: Locale, hotel: &HotelView) -> String {
 }
 
 impl<'a> Rate<'a> {
-    pub fn new(context: &PageContext, hotel: &'a HotelView, quote: &'a Quote, value: String) -> Self {
+    pub fn new(context: &PageContext, hotel: &'a HotelView, quote: &'a Quote, needs_card: bool) -> Self {
         let locale = context.locale;
         let now = context.hotel_now;
         let compulsory = quote.extras.iter().filter(|booked| booked.is_compulsory());
         let charges = locale.language.join(compulsory.map(|booked| hotel.text(&booked.extra.name)));
-        let schedule = Schedule::at_checkout(quote, &hotel.profile);
+        let schedule = Schedule::at_checkout(quote, &hotel.profile).guaranteed(needs_card);
         // Only the checkout asks whether the mail server works: that is too slow for each rate.
-        let is_bookable =
-            schedule.is_bookable(context.site.has_mail_server() || context.site.dependencies.bank.test);
+        let is_bookable = (!needs_card || context.site.has_bank())
+            && schedule.is_bookable(context.site.has_mail_server() || context.site.dependencies.bank.test);
         Self {
-            value,
+            value: quote.rate_plan.to_string(),
             is_bookable,
             included: (!charges.is_empty()).then(|| text!(locale, "extras-included", charges = charges)),
             name: hotel.text(&quote.plan_name),
@@ -350,10 +355,10 @@ impl<'a> Rate<'a> {
 
 /// One card for each room type, in the hotel's order, with its rates.
 fn rooms<'a>(
-    context: &PageContext,
     hotel: &'a HotelView,
     offers: &'a [Offer],
     uploads: &[contracts::search::Photo],
+    rate: impl Fn(&'a Quote) -> Rate<'a>,
 ) -> Vec<Room<'a>> {
     let mut ids = Vec::new();
     let mut rooms = Vec::new();
@@ -372,7 +377,7 @@ fn rooms<'a>(
                 rates: Vec::new(),
             });
         }
-        rooms[index].rates.push(Rate::new(context, hotel, quote, sealed_offer::seal(context, quote)));
+        rooms[index].rates.push(rate(quote));
     }
     rooms
 }
