@@ -333,29 +333,31 @@ async fn page(
     let locale = context.locale;
     let now = context.hotel_now;
     form.offer("/arrival", details::arrival_choices(locale, profile.times.check_in));
-    let mut is_limited = checkout.is_limited;
+    let enquiry = |context: &PageContext| {
+        let typed = |path| Some(form.typed(path).to_owned());
+        let guest =
+            Guest { name: form.typed("/name").to_owned(), email: typed("/email"), phone: typed("/phone") };
+        super::enquiry::of_booking(context, quote, &guest, Some(form.typed("/requests")))
+    };
     let lacks_transfer =
         |hold: &Reservation| quote.payment.transfer.is_some() && hold.transfer_terms().is_none();
     let (limit, schedule) = match checkout.preview(context).await {
         Some(Ok(hold)) if hold.terms.unpaid_limit.is_some() || lacks_transfer(&hold) => {
             (limit_message(&hold), Schedule::of_hold(&hold, hold.due_now()))
         }
-        preview => {
-            if let Some(Err(refusal @ Refusal::UnpaidLimitReached)) = preview
-                && form.is_valid()
-            {
-                form.fail(text!(locale, "enquiry-not-booked"), wording::for_guests(locale, &refusal));
-                is_limited = true;
-            }
-            (None, Schedule::at_checkout(quote, profile))
+        // Nothing in the form could lift this limit.
+        Some(Err(refusal @ Refusal::UnpaidLimitReached)) => {
+            let why = match context.site.has_bank() {
+                true => wording::for_guests(locale, &refusal),
+                false => text!(locale, "enquiry-limit"),
+            };
+            let why = if checkout.is_limited { card::not_charged(locale, why) } else { why };
+            let enquiry = enquiry(context);
+            return Ok(context.redirect_with(&enquiry, "heed", why));
         }
+        _ => (None, Schedule::at_checkout(quote, profile)),
     };
-    let enquiry = is_limited.then(|| {
-        let typed = |path| Some(form.typed(path).to_owned());
-        let guest =
-            Guest { name: form.typed("/name").to_owned(), email: typed("/email"), phone: typed("/phone") };
-        super::enquiry::of_booking(context, quote, &guest, Some(form.typed("/requests")))
-    });
+    let enquiry = checkout.is_limited.then(|| enquiry(context));
     let mut form = form.view();
     // All tabs with this checkout have one idempotency key, so they book once even at the same moment. After an error, the key
     // may have a stored refusal.
