@@ -42,5 +42,5 @@ results-filtered-text = جرّب عددًا أقل من عوامل التصفي�
 results-filtered-clear = مسح جميع عوامل التصفية
 results-no-hotels = لا توجد فنادق في { $city } بعد
 results-no-hotels-text = جرّب مدينة أكبر في الجوار.
-results-full = لا توجد غرف متاحة في { $city } في هذه التواريخ
-results-full-text = جرّب تواريخ أخرى أو إقامة أقصر أو غرفًا أكثر بعدد أقل من النزلاء في كل منها.
+results-full = لا يوجد فندق في { $city } يعرض هذه الإقامة
+results-full-text = غيّر بحثك أو افتح صفحة فندق للاطلاع على البدائل.

@@ -42,5 +42,5 @@ results-filtered-text = Bitte versuchen Sie es mit weniger Filtern.
 results-filtered-clear = Alle Filter zurücksetzen
 results-no-hotels = Noch keine Hotels in { $city }
 results-no-hotels-text = Bitte versuchen Sie es mit einer größeren Stadt in der Nähe.
-results-full = Zu diesen Terminen sind in { $city } keine Zimmer frei
-results-full-text = Bitte versuchen Sie es mit anderen Terminen, einem kürzeren Aufenthalt oder mehr Zimmern mit weniger Gästen pro Zimmer.
+results-full = Kein Hotel in { $city } bietet diesen Aufenthalt an
+results-full-text = Ändern Sie Ihre Suche, oder öffnen Sie ein Hotel, um seine Alternativen zu sehen.

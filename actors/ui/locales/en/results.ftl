@@ -44,5 +44,5 @@ results-filtered-text = Please try fewer filters.
 results-filtered-clear = Clear all filters
 results-no-hotels = No hotels in { $city } yet
 results-no-hotels-text = Please try a larger city nearby.
-results-full = No rooms available in { $city } on these dates
-results-full-text = Please try other dates, a shorter stay, or more rooms with fewer guests in each.
+results-full = No hotel in { $city } offers this stay
+results-full-text = Change your search, or open a hotel to see what it can offer instead.

@@ -45,5 +45,5 @@ results-filtered-text = Pruebe con menos filtros.
 results-filtered-clear = Borrar todos los filtros
 results-no-hotels = Aún no hay hoteles en { $city }
 results-no-hotels-text = Pruebe con una ciudad más grande cercana.
-results-full = No hay habitaciones libres en { $city } en estas fechas
-results-full-text = Pruebe con otras fechas, una estancia más corta o más habitaciones con menos huéspedes en cada una.
+results-full = Ningún hotel de { $city } ofrece esta estancia
+results-full-text = Cambie su búsqueda o abra un hotel para ver sus alternativas.

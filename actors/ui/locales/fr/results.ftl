@@ -45,5 +45,5 @@ results-filtered-text = Essayez avec moins de filtres.
 results-filtered-clear = Effacer tous les filtres
 results-no-hotels = { $city } : pas encore d’hôtel
 results-no-hotels-text = Essayez une ville plus grande à proximité.
-results-full = { $city } : aucune chambre libre à ces dates
-results-full-text = Essayez d’autres dates, un séjour plus court, ou davantage de chambres avec moins de personnes dans chacune.
+results-full = { $city } : aucun hôtel ne propose ce séjour
+results-full-text = Modifiez votre recherche, ou ouvrez un hôtel pour voir ce qu’il peut proposer à la place.

@@ -39,5 +39,5 @@ results-filtered-text = Provi con meno filtri.
 results-filtered-clear = Azzera tutti i filtri
 results-no-hotels = Ancora nessun hotel a { $city }
 results-no-hotels-text = Provi una città più grande nei dintorni.
-results-full = Nessuna camera disponibile a { $city } in queste date
-results-full-text = Provi altre date, un soggiorno più breve o più camere con meno ospiti ciascuna.
+results-full = Nessun hotel a { $city } offre questo soggiorno
+results-full-text = Modifichi la ricerca o apra un hotel per vederne le alternative.

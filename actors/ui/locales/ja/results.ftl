@@ -42,5 +42,5 @@ results-filtered-text = 絞り込み条件を減らしてお試しください�
 results-filtered-clear = 絞り込みをすべて解除
 results-no-hotels = { $city }にはまだホテルがありません
 results-no-hotels-text = 近くの大きな都市でお試しください。
-results-full = ご指定の日程では、{ $city }に空室がありません
-results-full-text = 日程を変える、泊数を減らす、または部屋数を増やしてお試しください。
+results-full = { $city }には、この条件で予約できるホテルがありません
+results-full-text = 検索条件を変更するか、ホテルのページでほかの候補をご確認ください。

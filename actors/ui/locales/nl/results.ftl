@@ -39,5 +39,5 @@ results-filtered-text = Probeer minder filters.
 results-filtered-clear = Alle filters wissen
 results-no-hotels = Nog geen hotels in { $city }
 results-no-hotels-text = Probeer een grotere stad in de buurt.
-results-full = Geen kamers beschikbaar in { $city } op deze data
-results-full-text = Probeer andere data, een korter verblijf of meer kamers met minder gasten per kamer.
+results-full = Geen hotel in { $city } biedt dit verblijf aan
+results-full-text = Pas uw zoekopdracht aan, of open een hotel om de alternatieven te zien.

@@ -42,5 +42,5 @@ results-filtered-text = Experimente usar menos filtros.
 results-filtered-clear = Limpar os filtros
 results-no-hotels = Ainda não há hotéis em { $city }
 results-no-hotels-text = Experimente uma cidade maior nas proximidades.
-results-full = Não há quartos disponíveis em { $city } nestas datas
-results-full-text = Experimente outras datas, uma estadia mais curta ou mais quartos com menos hóspedes em cada um.
+results-full = Nenhum hotel em { $city } oferece esta estadia
+results-full-text = Altere a pesquisa ou abra um hotel para ver as alternativas.

@@ -45,5 +45,5 @@ results-filtered-text = Tente com menos filtros.
 results-filtered-clear = Limpar todos os filtros
 results-no-hotels = { $city }: ainda não há hotéis
 results-no-hotels-text = Tente uma cidade maior por perto.
-results-full = { $city }: nenhum quarto livre nestas datas
-results-full-text = Tente outras datas, uma estadia mais curta ou mais quartos com menos hóspedes em cada um.
+results-full = { $city }: nenhum hotel oferece esta estadia
+results-full-text = Altere a busca ou abra um hotel para ver as alternativas.

@@ -4,7 +4,6 @@ mod cards;
 mod filters;
 
 use contracts::search::{self, CityName, CountHotels, FindHotels, FoundHotels, Position, Sort};
-use domain::Currency;
 use group::Failure;
 use poem::{Response, handler};
 use serde::Serialize;
@@ -21,6 +20,9 @@ use crate::parts::picture::{self, Picture};
 /// Hotels on a page.
 const PAGE: u8 = 20;
 
+/// Hotels whose reason is read for a search without results.
+const REASONS_MAX: u8 = 5;
+
 const SORTS: [Sort; 4] = [Sort::Recommended, Sort::Price, Sort::Rating, Sort::Distance];
 
 /// The number of amenities that are offered as filters.
@@ -32,6 +34,8 @@ struct ResultsPage<'a> {
     filters: &'a Filters,
     links: &'a Links,
     cards: Vec<Card>,
+    /// In place of cards: hotels of the place, each with the reason why it has no offer.
+    reasons: Vec<(Link, Option<String>)>,
     count: Option<u32>,
     also: Vec<Link>,
     /// Their names are those in URLs.
@@ -63,7 +67,8 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         search.errors.insert("city", text!(locale, "results-where"));
     }
     if filters.has_prices() && filters.currency.is_none() && search.is_valid() {
-        filters.currency = usual_currency(&context, &search, &place).await;
+        let any = any_hotels(&context, &search, &place, 1).await;
+        filters.currency = any.and_then(|any| Some(any.hotels.first().or(any.nearby.first())?.currency));
     }
     // Without its prices the filter shows more hotels rather than none, and the error.
     let (prices, price_error) = match filters.prices(context.locale) {
@@ -153,7 +158,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     let next = results.as_ref().and_then(|results| results.next);
     let next = next.map(|position| format!("{filtered}&cursor={}", seal.seal(&(hash, position), None)));
     let links = Links { base, filtered, radius, is_first, next, price_error, matched, is_uncertain };
-    show(&mut context, &search, &filters, (results, count), also, links)
+    show(&mut context, &search, &filters, &place, (results, count), also, links).await
 }
 
 #[derive(Serialize)]
@@ -173,10 +178,11 @@ struct Links {
     is_uncertain: bool,
 }
 
-fn show(
+async fn show(
     context: &mut PageContext,
     search: &SearchForm,
     filters: &Filters,
+    place: &CityName,
     (results, count): (Option<FoundHotels>, Option<u32>),
     also: Vec<Link>,
     links: Links,
@@ -193,11 +199,21 @@ fn show(
     };
     let cards = hotels.iter().filter_map(|hotel| Some(card(context, search, city?, hotel))).collect();
     let sort = |sort| Link { name: sort_name(sort), href: format!("{}{}", links.base, filters.query(sort)) };
+    let mut reasons = Vec::new();
+    if let Some(stay) = search.stay.filter(|_| city.is_some() && hotels.is_empty() && filters.active() == 0) {
+        for hotel in any_hotels(context, search, place, REASONS_MAX).await.map_or_default(|any| any.hotels) {
+            let offers = context.client().call(&context.anonymous(), search.offers(hotel.id, stay)).await;
+            let reason = offers.unwrap_or_default().unavailable.map(|why| wording::for_guests(locale, &why));
+            let href = destinations::hotel_href(hotel.id, search);
+            reasons.push((Link { name: hotel.name.to_string(), href }, reason));
+        }
+    }
     let view = ResultsPage {
         search,
         filters,
         links: &links,
         cards,
+        reasons,
         count,
         also,
         sorts: SORTS.map(sort).into(),
@@ -219,12 +235,15 @@ fn show(
     context.show(&heading, &view)
 }
 
-/// The currency of most hotels in a city, in which prices are entered.
-async fn usual_currency(context: &PageContext, search: &SearchForm, place: &CityName) -> Option<Currency> {
-    // In this order, hotels in the usual currency come first.
+/// The first hotels of a place, whatever the dates and the party. Those in its usual currency come first.
+async fn any_hotels(
+    context: &PageContext,
+    search: &SearchForm,
+    place: &CityName,
+    limit: u8,
+) -> Option<FoundHotels> {
     let any = search.any_hotel(place.clone(), Sort::Price);
     let languages = context.languages.clone();
-    let cheapest = FindHotels { guests: 1, rooms: 1, children: Vec::new(), languages, ..any };
-    let results = context.client().call(&context.anonymous(), cheapest).await.ok()?;
-    results.hotels.first().or(results.nearby.first()).map(|hotel| hotel.currency)
+    let cheapest = FindHotels { guests: 1, rooms: 1, children: Vec::new(), languages, limit, ..any };
+    context.client().call(&context.anonymous(), cheapest).await.ok()
 }
