@@ -56,6 +56,9 @@ struct ChangePage {
     can_keep_price: bool,
     keeps_price: bool,
     notice: Option<String>,
+    /// Other dates with their numbers of nights, and the rest of their addresses.
+    nearest: Vec<(StayDates, u32)>,
+    query: String,
     enquiry: Option<String>,
 }
 template!(ChangePage, "site/change.html");
@@ -150,6 +153,7 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     form.restore(&context, &fields);
     let mut offers = Vec::new();
     let mut notice = None;
+    let mut nearest = Vec::new();
     let mut shown = chosen.clone();
     if let Some(stay) = search.stay.filter(|_| search.is_valid()) {
         let request = GetOffers {
@@ -159,9 +163,12 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
             changed_room: room.map(|room| room.number),
             ..GetOffers::new(booking.hotel, stay, guests, search.rooms.into())
         };
-        match context.attempt(&opened.call, request).await? {
+        match context.attempt(&opened.call, request.clone()).await? {
             Ok(reply) => {
-                notice = reply.unavailable.map(|reason| wording::for_guests(context.locale, &reason));
+                if let Some(reason) = reply.unavailable {
+                    notice = Some(wording::for_guests(context.locale, &reason));
+                    nearest = super::unavailable::nearest(&context, &opened.call, request).await;
+                }
                 for offer in reply.offers {
                     shown.get_or_insert_with(|| choices_of(&offer.quote));
                     match change_offers::view(&context, &opened, &hotel, offer.quote).await? {
@@ -195,6 +202,8 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
         keeps_price: fields.has("keep_price"),
         offers,
         notice,
+        nearest,
+        query: query(&fields),
     };
     context.show_form(&text!(locale, if room.is_some() { "room-change" } else { "change-title" }), &view)
 }
@@ -223,7 +232,7 @@ fn quantities(chosen: &[ExtraChoice]) -> String {
 
 /// The fields that the guest has filled in, as the parameters of this page.
 fn query(fields: &Fields) -> String {
-    let is_typed = |name: &str| !["csrf", "once", "offer", "priced"].contains(&name);
+    let is_typed = |name: &str| !["csrf", "once", "offer", "priced", "form"].contains(&name);
     let typed = fields.0.iter().filter(|(name, value)| is_typed(name) && !value.is_empty());
     typed.map(|(name, value)| format!("{}={}", escape(name), escape(value))).collect::<Vec<_>>().join("&")
 }

@@ -46,13 +46,15 @@ fn stay_from(shop: &Shop<'_>, search: &GetOffers, children: &[u8], days: i32) ->
     let mut step = 1;
     for _ in 0..LENGTHS_MAX {
         let stay = StayDates::new(check_in, check_in.plus_days(length)).ok()?;
-        let sale = Sale::new(shop, stay, None).ok()?;
-        let Some(reason) = sale.obstacle(guests, children, rooms) else { return Some(stay) };
-        if days.abs() <= COMBINED_DAYS
-            && different_rooms::cheapest(&sale, guests, children, rooms, None).is_some()
-        {
-            return Some(stay);
-        }
+        let reason = if search.change_of.is_some() {
+            super::get_offers(shop.view, shop.caller, &GetOffers { stay, ..search.clone() }).ok()?.unavailable
+        } else {
+            let sale = Sale::new(shop, stay, None).ok()?;
+            let combined = || different_rooms::cheapest(&sale, guests, children, rooms, None);
+            sale.obstacle(guests, children, rooms)
+                .filter(|_| days.abs() > COMBINED_DAYS || combined().is_none())
+        };
+        let Some(reason) = reason else { return Some(stay) };
         (length, step) = match reason {
             Unavailable::Restricted(Restriction::MinStay { nights, .. }) => (nights.into(), 1),
             Unavailable::Restricted(Restriction::MaxStay { nights, .. }) => (nights.into(), -1),

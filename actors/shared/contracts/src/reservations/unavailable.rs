@@ -77,7 +77,7 @@ impl Unavailable {
     }
 }
 
-/// Tries other dates for a new booking.
+/// Tries other dates for a new booking, or the nearest ones for a change.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
 #[request(reply = Vec<TriedStay>, route = Route::Slot(self.search.hotel.slot()), access = Access::ANYONE, heavy)]
 pub struct TryOtherDates {
