@@ -90,3 +90,22 @@ async fn the_link_of_a_block_of_singles_opens_with_one_guest_and_a_room() {
     let for_two = site.browser().get(&format!("{link}&guests=2")).await;
     assert!(!for_two.has("name=\"offer\"") && for_two.has("sleeps 1"), "{}", for_two.body);
 }
+
+#[tokio::test]
+async fn a_list_that_is_edited_after_its_preview_is_previewed_again() {
+    let site = Site::start().await;
+    let block = site.block().await;
+    let (mut browser, path) = (site.browser(), format!("/desk/{}/blocks/{}", block.hotel, block.id));
+    sign_in(&mut browser, STAFF_EMAIL, &path).await;
+    let csrf = browser.get(&path).await.hidden("csrf");
+    let mut page = send_list(&mut browser, &path, &[("csrf", &csrf), ("file", "Ada Lovelace")]).await;
+    assert!(page.has("name=\"book\""), "{}", page.body);
+    // Browsers send line breaks in their own way.
+    for (list, is_booked) in [("Grace Hopper\n", false), ("Grace Hopper\r\n", true)] {
+        let reviewed = if page.has("name=\"reviewed\"") { page.hidden("reviewed") } else { String::new() };
+        let fields = [("csrf", &*csrf), ("file", list), ("book", "1"), ("reviewed", &reviewed)];
+        page = send_list(&mut browser, &path, &fields).await;
+        assert_eq!(browser.get(&path).await.has("Grace Hopper"), is_booked, "{}", page.body);
+        assert_eq!(page.has("this is a new preview"), !is_booked, "{}", page.body);
+    }
+}

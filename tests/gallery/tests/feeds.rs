@@ -48,6 +48,8 @@ async fn a_feed_is_added_and_its_closure_becomes_a_stay() {
         let page = submit(&mut browser, &chart.body, &feed.id.to_string(), &[]).await;
         assert!(page.has(answer), "{answer}: {}", page.body);
     }
+    let question = feeds.body.split_once("name=\"remove\"").unwrap().0.rsplit("<form").next().unwrap();
+    assert!(question.contains("<details") && question.contains("go on sale at once"), "{question}");
     assert!(submit(&mut browser, &feeds.body, "/feeds", &[("remove", "1")]).await.has("no longer read"));
 }
 

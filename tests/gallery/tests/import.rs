@@ -41,8 +41,8 @@ async fn send_file(
         format!("--part\r\nContent-Disposition: form-data; name=\"{name}\"\r\n\r\n{value}\r\n")
     };
     let mut body = part("csrf", &page.hidden("csrf")) + &part("file", file) + &part("import", import);
-    if page.has("name=\"known\"") {
-        body += &part("known", &page.hidden("known"));
+    for name in ["known", "reviewed"].into_iter().filter(|name| page.has(&format!("name=\"{name}\""))) {
+        body += &part(name, &page.hidden(name));
     }
     for nth in (0..).take_while(|nth| page.has(&format!("answers.{nth}.subject"))) {
         let [subject, value] = ["subject", "value"].map(|name| format!("answers.{nth}.{name}"));
@@ -162,4 +162,20 @@ async fn a_double_click_reports_the_new_reservations_and_their_overbooking_both_
             assert_eq!(said, (true, overbooks), "click {click}");
         }
     }
+}
+
+#[tokio::test]
+async fn an_answer_that_is_changed_after_the_preview_is_previewed_again() {
+    const FILE: &str = "Booking number,Name,Check-in,Check-out,Room type,Adults,Total,Source,Status,Spent
+1,Jo Roe,2025-06-05,2025-06-06,Family room,2,200,Phone,confirmed,2";
+    let site = Site::start().await;
+    let (browser, path) = (&mut site.browser(), &format!("/desk/{}/import", gallery::hotel(0)));
+    sign_in(browser, STAFF_EMAIL, path).await;
+    let page = open(browser, path).await;
+    let preview = send_file(browser, path, &page, FILE, &[], "").await;
+    assert!(preview.has("5 Jun 2025") && preview.has("Import 1 reservation"), "{}", preview.body);
+    let changed = [("columns:total", "Spent")];
+    let again = send_file(browser, path, &preview, FILE, &changed, "1").await;
+    assert!(again.has("this is a new preview") && again.has("€2.00"), "{}", again.body);
+    assert!(send_file(browser, path, &again, FILE, &[], "1").await.has("1 reservation imported."));
 }

@@ -45,6 +45,7 @@ mod mistakes;
 mod new_booking;
 mod on_sale;
 mod pairs;
+mod questions;
 mod rates;
 mod register;
 mod reports;

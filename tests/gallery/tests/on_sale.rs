@@ -157,6 +157,64 @@ async fn reaching_the_share_without_a_card_is_a_task_until_the_owner_raises_it()
     assert!(open(&mut staff, &format!("{today}/security")).await.has("limits relaxed"));
 }
 
+#[tokio::test]
+async fn a_share_of_nothing_without_a_bank_stops_every_night_and_every_room_type() {
+    let site = inn().await;
+    let mut staff = manager(&site).await;
+    set_share(&mut staff, gallery::hotel(0), "0").await;
+    let today = desk(&mut staff, "").await;
+    assert!(today.has("without a card is reached") && today.has("first on Mon, 3 Mar"), "{}", today.body);
+    let check = desk(&mut staff, CHECK).await;
+    assert!(check.has(NOT_READY) && !check.has("guests find a room"), "{}", check.body);
+
+    // With a bank, it only means that all guests give a card.
+    let site = Site::start().await;
+    let mut staff = manager(&site).await;
+    set_share(&mut staff, gallery::hotel(0), "0").await;
+    assert!(!desk(&mut staff, "").await.has("without a card is reached"));
+}
+
+#[tokio::test]
+async fn the_check_names_what_leaves_only_distant_or_long_stays() {
+    const LIMITED: &str = "Family room is sold only within narrow limits.";
+    let site = inn().await;
+    let mut staff = manager(&site).await;
+    assert!(!desk(&mut staff, CHECK).await.has("narrow limits"));
+    let long = StayRestriction {
+        days: Days::ALL,
+        min_stay: Some(28),
+        max_stay: None,
+        closed_to_arrival: false,
+        closed_to_departure: false,
+    };
+    for (rules, why) in [
+        ((400, None, vec![]), "must be booked further ahead"),
+        ((0, Some(10), vec![]), "cannot be booked so far ahead"),
+        ((0, None, vec![long]), "28 nights"),
+        ((0, None, vec![]), "is closed for sale"),
+    ] {
+        change(&site, |hotel| {
+            for own in hotel.room_types[2].rate_plans.iter_mut().map(|plan| &mut plan.rules) {
+                (own.advance_days_min, own.advance_days_max, own.restrictions) = rules.clone();
+            }
+        })
+        .await;
+        let stop_sell = Some(why == "is closed for sale");
+        set_nights(&site, 300, CalendarChange { stop_sell, ..CalendarChange::default() }).await;
+        let check = desk(&mut staff, CHECK).await;
+        assert!(check.has(ONLINE) && check.has(LIMITED) && check.has(why), "{why}: {}", check.body);
+    }
+}
+
+#[tokio::test]
+async fn the_check_names_a_room_type_that_is_off_sale() {
+    let site = inn().await;
+    let mut staff = manager(&site).await;
+    change(&site, |hotel| hotel.room_types[2].active = false).await;
+    let check = desk(&mut staff, CHECK).await;
+    assert!(check.has(ONLINE) && check.has("Family room is off sale"), "{}", check.body);
+}
+
 async fn set_share(staff: &mut Browser, hotel: domain::HotelId, percent: &str) {
     let path = format!("/desk/{hotel}/hotel/terms");
     let page = open(staff, &path).await;

@@ -168,3 +168,42 @@ async fn a_season_without_a_weekday_is_not_saved() {
     crate::taxes::save(&mut browser, &path, &format!("{summer}&seasons.0.weekdays=tuesday")).await;
     assert_eq!(weekdays().await, [0b10]);
 }
+
+#[tokio::test]
+async fn values_that_are_edited_after_the_preview_get_a_preview_of_their_own() {
+    let (site, hotel) = (Site::start().await, gallery::hotel(0));
+    let mut browser = manager(&site).await;
+    let changes = async || site.as_administrator(ListCalendarChanges { hotel, limit: 8 }).await;
+    let preview = desk(&mut browser, "/rates?first=2025-03-10&prices.0.price=111&weekday=0").await;
+    assert!(preview.has("1 night would change"), "{}", preview.body);
+    let edited = [("prices.0.price", "15"), ("last", "2025-03-24"), ("weekday", "0")];
+    let again = save(&mut browser, &preview, &edited).await;
+    assert_eq!(changes().await, []);
+    assert!(again.has("3 nights would change"), "{}", again.body);
+    save(&mut browser, &again, &[("weekday", "0")]).await;
+    assert_eq!(changes().await[0].nights.to, TODAY.plus_days(21));
+}
+
+#[tokio::test]
+async fn the_preview_asks_about_more_rooms_than_there_are() {
+    let site = Site::start().await;
+    let mut browser = manager(&site).await;
+    let slip = desk(&mut browser, "/rates?first=2025-06-10&rooms=40").await;
+    assert!(slip.has("40 rooms would be on sale"), "{}", slip.body);
+    assert!(!desk(&mut browser, "/rates?first=2025-06-10&rooms=1").await.has("would be on sale"));
+}
+
+#[tokio::test]
+async fn the_preview_names_a_minimum_stay_above_the_maximum() {
+    const NO_STAY: &str = "the minimum stay would be above the maximum";
+    let site = Site::start().await;
+    let mut browser = manager(&site).await;
+    let both = desk(&mut browser, "/rates?first=2025-06-09&last=2025-06-30&min_stay=5&max_stay=2").await;
+    assert!(both.has(NO_STAY) && both.has("9 Jun 2025"), "{}", both.body);
+    // Also if the maximum was saved before.
+    let maximum = desk(&mut browser, "/rates?first=2025-06-09&max_stay=4&weekday=0").await;
+    assert!(!maximum.has(NO_STAY));
+    save(&mut browser, &maximum, &[("weekday", "0")]).await;
+    assert!(desk(&mut browser, "/rates?first=2025-06-09&min_stay=5").await.has(NO_STAY));
+    assert!(!desk(&mut browser, "/rates?first=2025-06-09&min_stay=4").await.has(NO_STAY));
+}
