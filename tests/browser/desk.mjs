@@ -91,7 +91,7 @@ export async function desk() {
   await notice(page, "The calendar has been updated.");
   await page.getByRole("button", { name: /^Undo/ }).first().click();
   await notice(page, "Undone.");
-  // An error keeps the other fields, and Save takes the values that the form has, not those of the preview.
+  // An error keeps the other fields, and values that are edited after the preview get a new one.
   const minimumStay = page.getByLabel("Minimum stay");
   await minimumStay.fill("2");
   await page.getByLabel(/^Price, /).first().fill("cheap");
@@ -104,6 +104,8 @@ export async function desk() {
   await minimumStay.fill("3");
   await page.getByRole("button", { name: "Save the change" }).click();
   await page.getByText("3+", { exact: true }).waitFor();
+  await notice(page, "Nothing is saved yet.");
+  await page.getByRole("button", { name: "Save the change" }).click();
   await notice(page, "The calendar has been updated.");
   await page.getByRole("button", { name: /^Undo/ }).first().click();
   await notice(page, "Undone.");

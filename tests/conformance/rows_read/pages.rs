@@ -26,6 +26,7 @@ pub struct Page {
     from: Option<String>,
     form: String,
     with: BTreeMap<String, String>,
+    confirm: Option<String>,
     files: BTreeMap<String, String>,
     keep: BTreeMap<String, String>,
     mail: Option<String>,
@@ -60,13 +61,31 @@ impl Page {
         for (name, value) in &self.with {
             fields.push((name.clone(), scene.text(value).await?));
         }
+        if let Some(button) = &self.confirm {
+            let preview = self.post(scene, &url, &fields).await?.await;
+            let html = preview.text();
+            let mut forms = html.split("<form").filter_map(|rest| rest.split("</form>").next());
+            let form = forms.find(|form| form.contains("name=\"reviewed\""));
+            fields = form.map(self::fields).ok_or_else(|| format!("no preview on {}", summary(&preview)))?;
+            fields.push((button.clone(), "1".to_owned()));
+        }
+        self.post(scene, &url, &fields).await
+    }
+
+    async fn post(
+        &self,
+        scene: &mut Scene<Server>,
+        url: &str,
+        fields: &[(String, String)],
+    ) -> Result<RequestBuilder, String> {
+        let browser = scene.server.visitor();
         if self.files.is_empty() {
             let fields: Vec<_> = fields.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
-            return Ok(self.with_cookie(scene, browser.form(&url, &fields)));
+            return Ok(self.with_cookie(scene, browser.form(url, &fields)));
         }
         let head = |name: &str| format!("--boundary\r\nContent-Disposition: form-data; name=\"{name}\"");
         let mut body = Vec::new();
-        for (name, value) in &fields {
+        for (name, value) in fields {
             body.extend(format!("{}\r\n\r\n{value}\r\n", head(name)).bytes());
         }
         for (name, content) in &self.files {
@@ -76,7 +95,7 @@ impl Page {
             body.extend(b"\r\n");
         }
         body.extend(b"--boundary--\r\n");
-        let request = browser.request(reqwest::Method::POST, &url);
+        let request = browser.request(reqwest::Method::POST, url);
         Ok(self.with_cookie(scene, request.bytes("multipart/form-data; boundary=boundary", body)))
     }
 

@@ -50,8 +50,10 @@ async fn a_block_is_made_filled_by_a_list_and_released() {
         send_list(&mut browser, &path, &[("csrf", &csrf), ("file", "Name\tArrival\nAda\tsoon\nBo\t")]).await;
     assert_well_formed(&wrong, "a rooming list");
     assert!(wrong.has("Line 2: ") && !wrong.has("name=\"book\""), "{}", wrong.body);
+    let list = [("csrf", &*csrf), ("file", "Ada Lovelace")];
+    let reviewed = send_list(&mut browser, &path, &list).await.hidden("reviewed");
     let booked =
-        send_list(&mut browser, &path, &[("csrf", &csrf), ("file", "Ada Lovelace"), ("book", "1")]).await;
+        send_list(&mut browser, &path, &[list, [("book", "1"), ("reviewed", &reviewed)]].concat()).await;
     let page = browser.follow(&booked).await;
     for part in ["One room is booked.", "Ada Lovelace", "2 of 4 room nights", "St Mary"] {
         assert!(page.has(part), "{part}: {}", page.body);

@@ -29,7 +29,7 @@ async fn send(
     send_file(browser, path, page, FILE, answers, import).await
 }
 
-async fn send_file(
+pub async fn send_file(
     browser: &mut Browser,
     path: &str,
     page: &Seen,

@@ -2,10 +2,9 @@
 
 use contracts::reservations::{BookingFilter, ListHotelReservations, Reservation};
 use gallery::STAFF_EMAIL;
-use poem::Request;
-use poem::http::Method;
 
-use crate::browser::{Seen, assert_well_formed};
+use crate::browser::Seen;
+use crate::import::send_file;
 use crate::site::Site;
 use crate::steps::sign_in;
 
@@ -13,28 +12,12 @@ use crate::steps::sign_in;
 async fn import(site: &Site, file: &str) -> Seen {
     let (mut browser, path) = (site.browser(), format!("/desk/{}/import", gallery::hotel(0)));
     sign_in(&mut browser, STAFF_EMAIL, &path).await;
-    let csrf = browser.get(&path).await.hidden("csrf");
-    let mut pages = Vec::new();
-    for import in ["", "1"] {
-        let fields = [
-            ("csrf", csrf.as_str()),
-            ("file", file),
-            ("import", import),
-            ("answers.0.subject", "defaults:adults"),
-            ("answers.0.value", "2"),
-        ];
-        let parts = fields.map(|(name, value)| {
-            format!("--part\r\nContent-Disposition: form-data; name=\"{name}\"\r\n\r\n{value}\r\n")
-        });
-        let request = Request::builder()
-            .method(Method::POST)
-            .uri_str(&path)
-            .content_type("multipart/form-data; boundary=part");
-        pages.push(browser.send(request, parts.concat() + "--part--\r\n").await);
-    }
-    assert!(pages[1].status.is_redirection(), "{}", pages[1].body);
-    assert_well_formed(&pages[0], &path);
-    pages.remove(0)
+    let page = browser.get(&path).await;
+    let page = send_file(&mut browser, &path, &page, file, &[], "").await;
+    let preview = send_file(&mut browser, &path, &page, file, &[("defaults:adults", "2")], "").await;
+    let done = send_file(&mut browser, &path, &preview, file, &[], "1").await;
+    assert!(done.has(" imported."), "{}", done.body);
+    preview
 }
 
 /// The reservations of a source.

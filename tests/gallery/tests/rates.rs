@@ -34,7 +34,8 @@ async fn a_restriction_of_one_rate_is_previewed_saved_and_listed() {
     assert!(from_today.hidden("from") == from && from_today.has("max. 4"), "{}", from_today.body);
     let csrf = preview.hidden("csrf");
     let fields = [("csrf", &*csrf), ("from", &from), ("only", &only), ("sale", "closed"), ("max_stay", "4")];
-    let saved = browser.post(&path, &fields).await;
+    let reviewed = preview.hidden("reviewed");
+    let saved = browser.post(&path, &[&fields[..], &[("reviewed", &reviewed)]].concat()).await;
     let page = browser.follow(&saved).await;
     assert!(page.has(&format!("closed for sale, maximum stay 4 nights ({})", plan.name)), "{}", page.body);
     assert_eq!([vec![plan.id], offered().await].concat(), before);
@@ -86,11 +87,11 @@ async fn a_change_since_the_preview_is_not_overwritten_however_many_have_followe
         let change = CalendarChange { min_stay: Some(2), ..CalendarChange::default() };
         site.as_administrator(SetCalendar::one(hotel, room_type, night(days), change)).await;
     }
-    let csrf = preview.hidden("csrf");
+    let (csrf, reviewed) = (preview.hidden("csrf"), preview.hidden("reviewed"));
     let mut seen = preview.hidden("seen");
     for expected in [2, 3] {
         let fields = [("csrf", &*csrf), ("from", &from), ("room", &room), ("min_stay", "3"), ("seen", &seen)];
-        browser.post(&path, &fields).await;
+        browser.post(&path, &[&fields[..], &[("reviewed", &reviewed)]].concat()).await;
         let nights = site.as_administrator(GetCalendar { hotel, room_type, nights: night(0) }).await;
         assert_eq!(nights[0].1.min_stay, expected);
         seen = browser.get(&path).await.hidden("seen");
@@ -122,7 +123,7 @@ async fn a_double_click_raises_a_price_once_and_the_page_stays_with_its_room_typ
     let nights = Nights { from: TODAY, to: TODAY };
     let price = async || site.as_administrator(GetCalendar { hotel, room_type, nights }).await[0].2[0].1;
     let (mut browser, before) = (manager(&site).await, price().await);
-    let page = desk(&mut browser, &format!("/rates?room={room_type}")).await;
+    let page = desk(&mut browser, &format!("/rates?room={room_type}&prices.0.price=%2B10&weekday=0")).await;
     for _ in 0..2 {
         let saved = save(&mut browser, &page, &[("prices.0.price", "+10"), ("weekday", "0")]).await;
         let next = browser.follow(&saved).await;

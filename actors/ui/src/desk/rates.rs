@@ -19,7 +19,7 @@ use self::edit::{Edit, RangeChange};
 use self::log::LoggedChange;
 use super::frame::period::{self, NightColumn};
 use super::frame::{Desk, Section};
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, template, text};
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, Reviewed, format, template, text};
 
 /// The nights on the page.
 const NIGHTS: i32 = 14;
@@ -53,6 +53,7 @@ struct RatesPage<'a> {
     rooms: Vec<RoomRates<'a>>,
     form: FormView,
     preview: Option<RatePreview>,
+    reviewed: Reviewed,
     changes: Vec<LoggedChange>,
 }
 template!(RatesPage<'_>, "desk/rates.html");
@@ -100,7 +101,7 @@ struct RatePreview {
     rooms: usize,
 }
 
-/// A GET previews the change in the form, and a POST of the same form saves it.
+/// A GET previews the change in the form, and a POST of the same values saves it.
 #[handler]
 pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Response, PageError> {
     let desk = Desk::of(&mut context, scope::RATES_WRITE).await?;
@@ -112,7 +113,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let on_sale: Vec<_> = desk.hotel.room_types.iter().filter(|room| room.active).collect();
     let room = on_sale.iter().find(|one| Some(one.id) == room).or(on_sale.first()).copied();
     let keyed = context.keyed(&desk.call, &fields);
-    let (mut form, mut edit) = edit::read(&context, &desk, (from, room), fields)?;
+    let (mut form, mut edit) = edit::read(&context, &desk, (from, room), fields.clone())?;
     // Read before the calendars, so that the turn refuses the edits if anything is saved after the checks below.
     let mut expect = None;
     if context.is_posted() {
@@ -120,12 +121,13 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     }
     let planned = plan(&context, &desk, &mut form, edit.as_ref()).await?;
     edit = edit.filter(|_| planned.is_some());
+    let reviewed = fields.reviewed(&edit);
     // The calendar moves to a change that it would not show.
     let is_hidden = |nights: &Nights| nights.to < from || nights.from >= from.plus_days(NIGHTS);
     let from = edit.as_ref().map(|edit| edit.nights).filter(is_hidden).map_or(from, |nights| nights.from);
     let (preview, edits) = planned.unzip();
     let changes = client.call(&desk.call, ListCalendarChanges { hotel, limit: CHANGES }).await?;
-    if let (true, Some(edit), Some(edits)) = (context.is_posted(), &edit, edits) {
+    if let (true, Some(edit), Some(edits)) = (context.is_posted() && reviewed.is_same, &edit, edits) {
         // A percentage must not be applied to prices that were set since the preview.
         let mut unseen =
             changes.iter().filter(|change| form.value.seen.is_some_and(|seen| change.number > seen));
@@ -177,6 +179,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         rooms,
         form: form.view(),
         preview,
+        reviewed,
         changes: changes.iter().map(|change| log::view(&context, &desk, change)).collect(),
     };
     desk.show(&mut context, Section::Rates, &text!(locale, "desk-rates"), &page)

@@ -1,6 +1,8 @@
 //! The fields of a request. Only the kit reads them as plain text: pages read them by their types.
 
 use poem::{FromRequest, Request, RequestBody};
+use protocol::codec;
+use serde::Serialize;
 
 use super::{PageError, local_path};
 
@@ -8,7 +10,24 @@ use super::{PageError, local_path};
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Fields(pub Vec<(String, String)>);
 
+/// Ties a button that saves to the preview above it. The macro `shown_values` of `kit/forms.html` puts it into the form.
+#[derive(Serialize)]
+pub(crate) struct Reviewed {
+    digest: String,
+    /// The request comes from a preview of the same values, so they may be saved.
+    pub is_same: bool,
+    /// It comes from a preview of other values.
+    is_edited: bool,
+}
+
 impl Fields {
+    /// Compares the values of a form with those that its preview showed.
+    pub fn reviewed(&self, values: &impl Serialize) -> Reviewed {
+        let digest = codec::hash128(&[codec::encode(values).as_slice()]).to_string();
+        let is_same = self.get("reviewed") == digest;
+        Reviewed { digest, is_same, is_edited: self.has("reviewed") && !is_same }
+    }
+
     /// The first field with this name, trimmed. Empty when there is none.
     pub(super) fn get(&self, name: &str) -> &str {
         self.0.iter().find(|(key, _)| key == name).map_or("", |(_, value)| value.trim())

@@ -28,7 +28,7 @@ pub(crate) use calls::or_refusal;
 pub use context::session_user;
 pub(crate) use context::{PageContext, local_path};
 pub(crate) use error::PageError;
-pub(crate) use fields::Fields;
+pub(crate) use fields::{Fields, Reviewed};
 pub(crate) use form::{Form, FormView};
 pub(crate) use format::Locale;
 pub(crate) use text::text;

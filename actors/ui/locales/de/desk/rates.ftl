@@ -67,3 +67,4 @@ desk-overrides-clear = Diese Preise löschen
 desk-overrides-clear-all = Alle Kalenderpreise löschen
 desk-overrides-more = Die späteren Tage stehen im Ratenkalender.
 desk-overrides-cleared = In diesen Nächten gelten wieder die Preise der Rate. Unter Raten können Sie das rückgängig machen.
+desk-preview-again = Sie haben das Formular geändert, daher ist dies eine neue Vorschau. Noch ist nichts gespeichert.

@@ -67,3 +67,4 @@ desk-overrides-clear = Clear these prices
 desk-overrides-clear-all = Clear all calendar prices
 desk-overrides-more = The Rates calendar shows the later dates.
 desk-overrides-cleared = The rate plan’s own prices apply on these nights again. You can undo this under Rates.
+desk-preview-again = You have changed the form, so this is a new preview. Nothing is saved yet.

@@ -65,3 +65,4 @@ desk-overrides-clear = Borrar estos precios
 desk-overrides-clear-all = Borrar todos los del calendario
 desk-overrides-more = El calendario de Tarifas muestra las fechas posteriores.
 desk-overrides-cleared = En estas noches vuelven a aplicarse los precios del plan. Puede deshacerlo en Tarifas.
+desk-preview-again = Ha cambiado el formulario, así que esta es una nueva vista previa. Aún no se ha guardado nada.

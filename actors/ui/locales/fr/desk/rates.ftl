@@ -65,3 +65,4 @@ desk-overrides-clear = Effacer ces prix
 desk-overrides-clear-all = Effacer tous les prix du calendrier
 desk-overrides-more = Le calendrier Tarifs montre les dates suivantes.
 desk-overrides-cleared = Les prix du plan tarifaire s’appliquent de nouveau à ces nuits. Vous pouvez annuler dans Tarifs.
+desk-preview-again = Vous avez modifié le formulaire : voici donc un nouvel aperçu. Rien n’est encore enregistré.

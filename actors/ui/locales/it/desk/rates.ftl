@@ -65,3 +65,4 @@ desk-overrides-clear = Rimuovi questi prezzi
 desk-overrides-clear-all = Rimuovi tutti dal calendario
 desk-overrides-more = Le date successive sono nel calendario Tariffe.
 desk-overrides-cleared = In queste notti valgono di nuovo i prezzi del piano tariffario. Può annullare la modifica in Tariffe.
+desk-preview-again = Ha modificato il modulo, quindi questa è una nuova anteprima. Non è stato ancora salvato nulla.

@@ -65,3 +65,4 @@ desk-overrides-clear = Limpar estes preços
 desk-overrides-clear-all = Limpar todos os do calendário
 desk-overrides-more = O calendário de Tarifas mostra as datas seguintes.
 desk-overrides-cleared = Os preços do plano tarifário voltam a aplicar-se nestas noites. Pode desfazer a alteração em Tarifas.
+desk-preview-again = Alterou o formulário, pelo que esta é uma nova pré-visualização. Ainda nada foi guardado.

@@ -13,7 +13,7 @@ use spreadsheets::rooming_list::{Outcome, RoomingList};
 
 use crate::desk::frame::Section;
 use crate::desk::words;
-use crate::kit::{Form, FormView, PageContext, PageError, download, template, text};
+use crate::kit::{Form, FormView, PageContext, PageError, Reviewed, download, template, text};
 
 /// How long the bookings of a list may take.
 const TIMEOUT: Duration = Duration::from_secs(25);
@@ -31,6 +31,7 @@ struct RoomingListPage<'a> {
     name: &'a str,
     form: FormView,
     list: &'a str,
+    reviewed: Reviewed,
     errors: Vec<String>,
     /// Each booking with its line.
     rows: Vec<(u64, BookForGuest)>,
@@ -47,12 +48,14 @@ pub(in crate::desk) async fn send(mut context: PageContext, parts: Multipart) ->
     let href = super::href(&desk, block.id);
     let mut form = Form::<Pressed>::new(&context);
     let Pressed { book } = form.submitted(&context, &fields)?.ok_or(PageError::BadRequest)?;
-    let (file_name, file) = files.pop().unwrap_or_default();
+    let (_, file) = files.pop().unwrap_or_default();
     let Ok(list) = edge::text_file::decode(&file) else {
         return Ok(context.redirect_failed(&href, "desk-rooming-list-unreadable"));
     };
-    // Only a list that was shown is booked.
-    let mode = if book && file_name.is_empty() { Mode::Import } else { Mode::DryRun };
+    // Browsers change the line breaks of a field.
+    let reviewed =
+        fields.reviewed(&list.split(['\r', '\n']).filter(|line| !line.is_empty()).collect::<Vec<_>>());
+    let mode = if book && reviewed.is_same { Mode::Import } else { Mode::DryRun };
     let call = form.keyed(&context, &desk.call);
     // A second post is recognised by its list. Its command differs, because the guests of the first are then in the way.
     let keyed = call.key.map(|_| KeyedRequest::new(protocol::codec::hash128(&[list.as_bytes()]) as u64));
@@ -81,6 +84,7 @@ pub(in crate::desk) async fn send(mut context: PageContext, parts: Multipart) ->
         name: &block.details.name,
         form: form.view(),
         list: &list,
+        reviewed,
         errors: errors.collect(),
         rows: bookings,
     };

@@ -22,7 +22,7 @@ const PORTALS: [&str; 3] = ["Booking.com", "Airbnb", "Expedia"];
 #[derive(Clone, Input)]
 pub(super) struct ImportAnswers {
     #[input(List<ImportAnswer, 0, ANSWERS_MAX>, default)]
-    answers: Vec<ImportAnswer>,
+    pub answers: Vec<ImportAnswer>,
     /// The button that was pressed.
     #[input(default)]
     pub import: bool,
@@ -31,8 +31,8 @@ pub(super) struct ImportAnswers {
     pub known: u32,
 }
 
-#[derive(Clone, Input)]
-struct ImportAnswer {
+#[derive(Clone, Input, Serialize)]
+pub(super) struct ImportAnswer {
     /// The [name](Question::name) of the question, a colon, and the key in [`Choices`].
     #[input(Text<1, 250>)]
     subject: String,
@@ -67,6 +67,8 @@ pub(super) struct ImportSelects {
     values: Vec<ImportSelect>,
     /// The columns that the file does not have.
     unused: Vec<ImportSelect>,
+    /// What the page sends if nothing is changed.
+    pub answers: Vec<ImportAnswer>,
 }
 
 #[derive(Serialize)]
@@ -85,14 +87,12 @@ struct Builder<'a> {
     hotel: &'a Hotel,
     errors: &'a [LineError],
     selects: ImportSelects,
-    count: usize,
 }
 
 impl ImportSelects {
     pub fn new(locale: Locale, hotel: &Hotel, layout: &Layout, summary: &Summary) -> Self {
         let Layout { sheet, choices, .. } = layout;
-        let mut builder =
-            Builder { locale, hotel, errors: &summary.errors, selects: Self::default(), count: 0 };
+        let mut builder = Builder { locale, hotel, errors: &summary.errors, selects: Self::default() };
         for column in COLUMNS {
             let name = column.name;
             let heading = layout.heading(column.name);
@@ -133,7 +133,8 @@ impl Builder<'_> {
         mut choices: Vec<Choice>,
         chosen: Option<&str>,
     ) {
-        if self.count == ANSWERS_MAX {
+        let index = self.selects.answers.len();
+        if index == ANSWERS_MAX {
             return;
         }
         choices.iter_mut().for_each(|choice| choice.is_chosen = Some(&*choice.value) == chosen);
@@ -153,8 +154,10 @@ impl Builder<'_> {
             (_, Question::Column, None) => &mut self.selects.unused,
             _ => &mut self.selects.values,
         };
-        list.push(ImportSelect { index: self.count, subject, label, choices, hint });
-        self.count += 1;
+        let value = choices.iter().find(|one| one.is_chosen).map_or("", |one| one.value.trim()).to_owned();
+        let answer = ImportAnswer { subject: subject.trim().to_owned(), value };
+        list.push(ImportSelect { index, subject, label, choices, hint });
+        self.selects.answers.push(answer);
     }
 
     /// The questions about the whole file.

@@ -16,7 +16,7 @@ use spreadsheets::{Column, LineError, Upload};
 
 use self::choices::{ImportAnswers, ImportSelects};
 use super::frame::{Desk, Section};
-use crate::kit::{Form, FormView, Locale, PageContext, PageError, download, template, text};
+use crate::kit::{Form, FormView, Locale, PageContext, PageError, Reviewed, download, template, text};
 
 /// How long the import of a file may take.
 const TIMEOUT: Duration = Duration::from_secs(25);
@@ -41,6 +41,7 @@ template!(ImportPage<'_>, "desk/import.html");
 struct ImportPreview<'a> {
     text: &'a str,
     selects: ImportSelects,
+    reviewed: Reviewed,
     notes: Vec<String>,
     warnings: Vec<String>,
     unread_columns: Vec<String>,
@@ -95,8 +96,8 @@ pub(super) async fn upload(mut context: PageContext, parts: Multipart) -> Result
         Ok(read) => read,
         Err(error) => return page(&mut context, &desk, vec![error_text(locale, &error)], None),
     };
-    // Only a file that was shown is imported.
-    let mode = if answers.import && file_name.is_empty() { Mode::Import } else { Mode::DryRun };
+    let was_shown = file_name.is_empty() && fields.reviewed(&answers.answers).is_same;
+    let mode = if answers.import && was_shown { Mode::Import } else { Mode::DryRun };
     let call = Call { deadline: tokio::time::Instant::now() + TIMEOUT, ..desk.call.clone() };
     let summary = import::run(context.client(), &call, &desk.hotel, &layout, &mut sent, mode).await?;
     if mode == Mode::Import && summary.errors.is_empty() {
@@ -116,9 +117,11 @@ pub(super) async fn upload(mut context: PageContext, parts: Multipart) -> Result
         return Ok(context.redirect_with(&desk.href("/chart"), tone, done));
     }
     let shown = summary.reservations.iter().take(RESERVATIONS_SHOWN);
+    let selects = ImportSelects::new(locale, &desk.hotel, &layout, &summary);
     let preview = ImportPreview {
         text: &table.text,
-        selects: ImportSelects::new(locale, &desk.hotel, &layout, &summary),
+        reviewed: fields.reviewed(&selects.answers),
+        selects,
         notes: table.guess.iter().cloned().chain(notes(locale, &summary)).collect(),
         warnings: summary
             .warnings

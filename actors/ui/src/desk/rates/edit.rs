@@ -6,6 +6,7 @@ use contracts::reservations::{
 use domain::input::StayLimit;
 use domain::{Date, DayRestrictions, Days, Percent, PriceChange, RatePlanId, Rates, RoomType, RoomTypeId};
 use input::{Input, Int, List, Text};
+use serde::Serialize;
 
 use crate::desk::frame::Desk;
 use crate::desk::words::MONDAY;
@@ -17,7 +18,7 @@ use crate::kit::{Fields, Form, PageContext, PageError, text};
 const STANDARD: &str = "standard";
 
 /// A new price.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Serialize)]
 enum Price {
     Standard,
     Amount(i64),
@@ -70,6 +71,7 @@ enum Access {
 }
 
 /// A change of the nights of a room type, and of others with it.
+#[derive(Serialize)]
 pub(super) struct Edit {
     room: RoomTypeId,
     others: Vec<RoomTypeId>,

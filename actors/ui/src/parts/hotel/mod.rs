@@ -14,7 +14,7 @@ use input::Record;
 use serde::Serialize;
 use use_cases::hotels::{self, Edit, Rejected};
 
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, format, text};
+use crate::kit::{Fields, Form, FormView, PageContext, PageError, Reviewed, format, text};
 
 /// A form of `parts/hotel.html`.
 #[derive(Serialize)]
@@ -25,6 +25,8 @@ pub(crate) struct Sheet {
     pub warnings: Vec<String>,
     /// The bookings that saving would give other taxes.
     pub tax_change: Option<taxes::TaxChange>,
+    /// Present if the form is valid, and is saved when it is sent again.
+    pub reviewed: Option<Reviewed>,
 }
 
 /// The result of a request for a form.
@@ -66,8 +68,8 @@ impl Editor<'_> {
         apply: impl FnOnce(T, &mut Form<T>, &mut Edit),
     ) -> Result<Outcome, PageError> {
         form.set_scope("settings");
-        let shown = |form: &Form<T>, tax_change| {
-            Outcome::Shown(Sheet { subject, form: form.view(), warnings: Vec::new(), tax_change })
+        let shown = |form: &Form<T>, tax_change, reviewed| {
+            Outcome::Shown(Sheet { subject, form: form.view(), warnings: Vec::new(), tax_change, reviewed })
         };
         let unread = form.snapshot();
         let is_read = form.submitted(self.context, self.fields)?.is_some();
@@ -87,10 +89,14 @@ impl Editor<'_> {
             }
             let names: Vec<_> = edit.input.room_types.iter().map(rate_plans::names).collect();
             if form.is_valid() {
-                let review = taxes::to_review(self.context, self.call, self.fields, self.stored, &edit).await;
-                let saved = match review {
-                    Ok(None) => hotels::save(self.context.client(), self.call, self.stored, edit).await,
-                    Ok(tax_change) => return Ok(shown(&form, tax_change)),
+                let saved = match taxes::to_review(self.context, self.call, self.stored, &edit).await {
+                    Ok(change) => {
+                        let reviewed = self.fields.reviewed(&change.as_ref().map(|one| &one.taxes));
+                        if change.is_some() && !reviewed.is_same {
+                            return Ok(shown(&form, change, Some(reviewed)));
+                        }
+                        hotels::save(self.context.client(), self.call, self.stored, edit).await
+                    }
                     Err(rejected) => Err(rejected),
                 };
                 match saved {
@@ -100,6 +106,6 @@ impl Editor<'_> {
                 }
             }
         }
-        Ok(shown(&form, None))
+        Ok(shown(&form, None, None))
     }
 }

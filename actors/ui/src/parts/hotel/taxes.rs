@@ -10,13 +10,14 @@ use use_cases::hotels::{self, Edit, Rejected};
 
 use super::{Editor, Outcome};
 use crate::kit::form::Choice;
-use crate::kit::{Fields, Form, Locale, PageContext, PageError, text};
+use crate::kit::{Form, Locale, PageContext, PageError, text};
 
 /// The bookings that a form would give other taxes.
 #[derive(Serialize)]
 pub(crate) struct TaxChange {
-    /// Stands for these taxes. The form sends it back, so that taxes that are edited again are shown again.
-    digest: String,
+    /// The new taxes, encoded.
+    #[serde(skip)]
+    pub(super) taxes: Vec<u8>,
     count: u32,
     difference: Money,
     tax_difference: Money,
@@ -24,28 +25,22 @@ pub(crate) struct TaxChange {
     bookings: Vec<(String, String, Date, Money)>,
 }
 
-/// The bookings that staff has to see before `edit` is saved; `None` if there are none, or if staff has seen them.
+/// The bookings that staff has to see before `edit` is saved, if there are any.
 pub(super) async fn to_review(
     context: &PageContext,
     call: &Call,
-    fields: &Fields,
     stored: Option<&ManagedHotel>,
     edit: &Edit,
 ) -> Result<Option<TaxChange>, Rejected> {
     let Some(stored) = stored else { return Ok(None) };
     let (hotel, preview) = hotels::preview(context.client(), call, &stored.hotel, edit).await?;
-    let taxes = (&hotel.taxes, &hotel.tourist_taxes, &hotel.extras, hotel.absorbs_tax_changes);
-    let digest = codec::hash128(&[codec::encode(&taxes).as_slice()]).to_string();
-    if preview.count == 0 || fields.sealed("reviewed") == digest {
-        return Ok(None);
-    }
     let money = |amount| Money::new(amount, hotel.currency);
     let booking = |one: &RetaxedReservation| {
         let href = format!("/desk/{}/bookings/{}", hotel.id, one.reservation);
         (href, BookingNumber::from(one.reservation).to_string(), one.check_in, money(one.difference))
     };
-    Ok(Some(TaxChange {
-        digest,
+    Ok((preview.count > 0).then(|| TaxChange {
+        taxes: codec::encode(&(&hotel.taxes, &hotel.tourist_taxes, &hotel.extras, hotel.absorbs_tax_changes)),
         count: preview.count,
         difference: money(preview.difference),
         tax_difference: money(preview.tax_difference),
