@@ -19,7 +19,7 @@ use self::edit::{Edit, RangeChange};
 use self::log::LoggedChange;
 use super::frame::period::{self, NightColumn};
 use super::frame::{Desk, Section};
-use crate::kit::{Fields, Form, FormView, PageContext, PageError, Reviewed, format, template, text};
+use crate::kit::{Fields, Form, FormView, Locale, PageContext, PageError, Reviewed, format, template, text};
 
 /// The nights on the page.
 const NIGHTS: i32 = 14;
@@ -99,6 +99,7 @@ struct PlanPrice {
 struct RatePreview {
     nights: usize,
     rooms: usize,
+    warnings: Vec<String>,
 }
 
 /// A GET previews the change in the form, and a POST of the same values saves it.
@@ -199,12 +200,31 @@ async fn plan(
         let request = GetCalendar { hotel: desk.hotel.id, room_type: room.id, nights: edit.nights };
         let calendar = context.client().call(&desk.call, request).await;
         let Some(calendar) = form.outcome_beside("/last", calendar)? else { return Ok(None) };
-        let changed = calendar.iter().filter(|night| edit.applied(desk, room, night) != **night).count();
-        preview.nights += changed;
-        preview.rooms += usize::from(changed > 0);
+        let changed = |old: &CalendarNight| Some(edit.applied(desk, room, old)).filter(|new| new != old);
+        let changed: Vec<_> = calendar.iter().filter_map(changed).collect();
+        preview.nights += changed.len();
+        preview.rooms += usize::from(!changed.is_empty());
+        preview.warnings.extend(slips(context.locale, room, &changed));
         edits.extend(edit.edits(desk, room, &calendar));
     }
     Ok(Some((preview, edits)))
+}
+
+/// What is probably not meant in the new nights of a room type.
+fn slips(locale: Locale, room: &RoomType, nights: &[CalendarNight]) -> impl Iterator<Item = String> + use<> {
+    let most = nights.iter().filter_map(|(_, new, _)| new.rooms).max().filter(|most| *most > room.rooms);
+    let too_many = most.map(|most| {
+        text!(locale, "desk-more-rooms-than-exist", name = &room.name, rooms = most, own = room.rooms)
+    });
+    let no_stay = nights.iter().find_map(|(day, new, _)| {
+        let plan = room.rate_plans.iter().filter(|plan| plan.active).find(|plan| {
+            let own = plan.rules.on(*day).and(new.restrictions_of(plan.id));
+            own.max_stay.is_some_and(|most| most < own.min_stay.max(new.min_stay))
+        })?;
+        let date = format::day(locale, *day);
+        Some(text!(locale, "desk-minimum-above-maximum", name = &room.name, plan = &plan.name, date = date))
+    });
+    too_many.into_iter().chain(no_stay)
 }
 
 /// The rows of a room type. Nights that the edit changes show the new values.

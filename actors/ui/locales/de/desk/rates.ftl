@@ -68,3 +68,5 @@ desk-overrides-clear-all = Alle Kalenderpreise löschen
 desk-overrides-more = Die späteren Tage stehen im Ratenkalender.
 desk-overrides-cleared = In diesen Nächten gelten wieder die Preise der Rate. Unter Raten können Sie das rückgängig machen.
 desk-preview-again = Sie haben das Formular geändert, daher ist dies eine neue Vorschau. Noch ist nichts gespeichert.
+desk-more-rooms-than-exist = { $name }: { $rooms } Zimmer wären im Verkauf, aber die Zimmerkategorie hat nur { $own }. Gibt es die übrigen?
+desk-minimum-above-maximum = { $name }, { $plan }: Der Mindestaufenthalt läge über dem Höchstaufenthalt, erstmals am { $date }. An einem solchen Tag könnte niemand eine Anreise buchen.

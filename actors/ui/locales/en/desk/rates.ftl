@@ -68,3 +68,5 @@ desk-overrides-clear-all = Clear all calendar prices
 desk-overrides-more = The Rates calendar shows the later dates.
 desk-overrides-cleared = The rate plan’s own prices apply on these nights again. You can undo this under Rates.
 desk-preview-again = You have changed the form, so this is a new preview. Nothing is saved yet.
+desk-more-rooms-than-exist = { $name }: { $rooms } rooms would be on sale, but the room type has only { $own }. Do the others exist?
+desk-minimum-above-maximum = { $name }, { $plan }: the minimum stay would be above the maximum, first on { $date }. Nobody could book an arrival on such a day.

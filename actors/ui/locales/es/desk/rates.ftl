@@ -66,3 +66,5 @@ desk-overrides-clear-all = Borrar todos los del calendario
 desk-overrides-more = El calendario de Tarifas muestra las fechas posteriores.
 desk-overrides-cleared = En estas noches vuelven a aplicarse los precios del plan. Puede deshacerlo en Tarifas.
 desk-preview-again = Ha cambiado el formulario, así que esta es una nueva vista previa. Aún no se ha guardado nada.
+desk-more-rooms-than-exist = { $name }: habría { $rooms } habitaciones a la venta, pero el tipo de habitación solo tiene { $own }. ¿Existen las demás?
+desk-minimum-above-maximum = { $name }, { $plan }: la estancia mínima superaría la máxima, por primera vez el { $date }. Nadie podría reservar una llegada en esos días.

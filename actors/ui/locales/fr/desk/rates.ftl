@@ -66,3 +66,5 @@ desk-overrides-clear-all = Effacer tous les prix du calendrier
 desk-overrides-more = Le calendrier Tarifs montre les dates suivantes.
 desk-overrides-cleared = Les prix du plan tarifaire s’appliquent de nouveau à ces nuits. Vous pouvez annuler dans Tarifs.
 desk-preview-again = Vous avez modifié le formulaire : voici donc un nouvel aperçu. Rien n’est encore enregistré.
+desk-more-rooms-than-exist = { $name } : { $rooms } chambres seraient en vente, mais ce type de chambre n’en a que { $own }. Les autres existent-elles ?
+desk-minimum-above-maximum = { $name }, { $plan } : le séjour minimum dépasserait le maximum, pour la première fois le { $date }. Personne ne pourrait réserver une arrivée ces jours-là.

@@ -66,3 +66,5 @@ desk-overrides-clear-all = Rimuovi tutti dal calendario
 desk-overrides-more = Le date successive sono nel calendario Tariffe.
 desk-overrides-cleared = In queste notti valgono di nuovo i prezzi del piano tariffario. Può annullare la modifica in Tariffe.
 desk-preview-again = Ha modificato il modulo, quindi questa è una nuova anteprima. Non è stato ancora salvato nulla.
+desk-more-rooms-than-exist = { $name }: sarebbero in vendita { $rooms } camere, ma la tipologia ne ha solo { $own }. Le altre esistono?
+desk-minimum-above-maximum = { $name }, { $plan }: il soggiorno minimo supererebbe il massimo, per la prima volta { $date }. Nessuno potrebbe prenotare un arrivo in quei giorni.

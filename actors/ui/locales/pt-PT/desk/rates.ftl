@@ -66,3 +66,5 @@ desk-overrides-clear-all = Limpar todos os do calendário
 desk-overrides-more = O calendário de Tarifas mostra as datas seguintes.
 desk-overrides-cleared = Os preços do plano tarifário voltam a aplicar-se nestas noites. Pode desfazer a alteração em Tarifas.
 desk-preview-again = Alterou o formulário, pelo que esta é uma nova pré-visualização. Ainda nada foi guardado.
+desk-more-rooms-than-exist = { $name }: ficariam à venda { $rooms } quartos, mas o tipo de quarto só tem { $own }. Os outros existem?
+desk-minimum-above-maximum = { $name }, { $plan }: a estadia mínima ficaria acima da máxima, pela primeira vez em { $date }. Ninguém poderia reservar uma chegada nesses dias.
