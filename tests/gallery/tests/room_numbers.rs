@@ -8,14 +8,18 @@ use crate::going_live::{desk, manager};
 use crate::on_sale::with_selects;
 use crate::site::Site;
 
-/// Saves the form of the room types with the numbers of its first rows.
+/// Saves the form of the room types with the numbers of its first rows, and again if it asks.
 async fn save(staff: &mut Browser, numbers: &[&str]) -> Seen {
     let path = format!("/desk/{}/hotel/room-types", gallery::hotel(0));
     let page = desk(staff, "/hotel/room-types").await;
     let names = |row| ["numbers", "rooms"].map(|name| format!("room_types.{row}.{name}"));
     let names: Vec<_> = (0..numbers.len()).map(names).collect();
     let typed = names.iter().zip(numbers).flat_map(|([name, count], typed)| [(&**name, *typed), (count, "")]);
-    submit(staff, &with_selects(&page.body, &path), &path, &typed.collect::<Vec<_>>()).await
+    let page = submit(staff, &with_selects(&page.body, &path), &path, &typed.collect::<Vec<_>>()).await;
+    if page.has("would be removed") {
+        return submit(staff, &with_selects(&page.body, &path), &path, &[]).await;
+    }
+    page
 }
 
 /// The number of rooms that a room type sells, and its doors.

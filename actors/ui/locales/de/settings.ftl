@@ -418,3 +418,7 @@ desk-share-reached = Ihre Grenze für Zimmer ohne Karte ist erreicht: { $count -
     }.
 desk-missing-doors = { $name }: { $rooms } Zimmer sind im Verkauf, aber nummeriert sind nur { $doors }. Ergänzen Sie die übrigen, oder senken Sie die Anzahl.
 desk-rooms-on-sale = { $name }: { $rooms } im Verkauf, { $doors } mit Nummer. Die Anzahl steht unter Zimmertypen.
+settings-save-again = Noch ist nichts gespeichert: Speichern Sie erneut, um fortzufahren.
+settings-period-is-over = Ein Zeitraum endet am { $date }, also in der Vergangenheit, und gilt für keine kommende Nacht. Stimmt das Jahr?
+settings-season-removed = Die Preise der Saison { $name } würden aus Ihren Ratenplänen gelöscht. Das lässt sich nicht rückgängig machen.
+settings-rooms-removed = { $name }: Diese Zimmer würden entfernt: { $numbers }. Zimmer im Verkauf danach: { $rooms }.

@@ -418,3 +418,7 @@ desk-share-reached = Your limit of rooms without a card is reached on { $count -
     }.
 desk-missing-doors = { $name }: { $rooms } rooms are on sale, but the numbered rooms are only { $doors }. Add the others, or lower the count.
 desk-rooms-on-sale = { $name }: { $rooms } on sale, { $doors } numbered. The count is under Room types.
+settings-save-again = Nothing is saved yet: save again to go ahead.
+settings-period-is-over = A period ends on { $date }, which is in the past, so it applies to no coming night. Is the year right?
+settings-season-removed = The prices of the season { $name } would be deleted from your rate plans. This cannot be undone.
+settings-rooms-removed = { $name }: these rooms would be removed: { $numbers }. Rooms on sale afterwards: { $rooms }.

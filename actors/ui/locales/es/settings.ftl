@@ -396,3 +396,7 @@ desk-share-reached = Se ha alcanzado su límite de habitaciones sin tarjeta { $c
     }.
 desk-missing-doors = { $name }: hay { $rooms } habitaciones a la venta, pero solo { $doors } con número. Añada las demás o reduzca la cantidad.
 desk-rooms-on-sale = { $name }: { $rooms } a la venta, { $doors } con número. La cantidad está en Tipos de habitación.
+settings-save-again = Aún no se ha guardado nada: guarde de nuevo para continuar.
+settings-period-is-over = Un periodo termina el { $date }, es decir, en el pasado, y no se aplica a ninguna noche futura. ¿Es correcto el año?
+settings-season-removed = Los precios de la temporada { $name } se eliminarían de sus planes de tarifas. No se puede deshacer.
+settings-rooms-removed = { $name }: se quitarían estas habitaciones: { $numbers }. Habitaciones a la venta después: { $rooms }.

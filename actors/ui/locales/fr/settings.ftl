@@ -396,3 +396,7 @@ desk-share-reached = Votre limite de chambres sans carte est atteinte { $count -
     }.
 desk-missing-doors = { $name } : { $rooms } chambres sont en vente, mais seulement { $doors } avec un numéro. Ajoutez les autres, ou réduisez leur nombre.
 desk-rooms-on-sale = { $name } : { $rooms } en vente, { $doors } avec un numéro. Le nombre se règle sous Types de chambre.
+settings-save-again = Rien n’est encore enregistré : enregistrez à nouveau pour continuer.
+settings-period-is-over = Une période se termine le { $date }, donc dans le passé, et ne s’applique à aucune nuit à venir. L’année est-elle la bonne ?
+settings-season-removed = Les prix de la saison { $name } seraient supprimés de vos plans tarifaires. Cette action est irréversible.
+settings-rooms-removed = { $name } : ces chambres seraient retirées : { $numbers }. Chambres en vente ensuite : { $rooms }.

@@ -385,3 +385,7 @@ desk-share-reached = Il Suo limite di camere senza carta è raggiunto per { $cou
     }.
 desk-missing-doors = { $name }: sono in vendita { $rooms } camere, ma solo { $doors } con un numero. Aggiungi le altre o riduci la quantità.
 desk-rooms-on-sale = { $name }: { $rooms } in vendita, { $doors } con numero. La quantità è in Tipi di camera.
+settings-save-again = Non è stato ancora salvato nulla: salvi di nuovo per procedere.
+settings-period-is-over = Un periodo termina { $date }, cioè nel passato, e non vale per nessuna notte futura. L’anno è giusto?
+settings-season-removed = I prezzi della stagione { $name } verrebbero eliminati dai suoi piani tariffari. Non si può annullare.
+settings-rooms-removed = { $name }: queste camere verrebbero rimosse: { $numbers }. Camere in vendita dopo la modifica: { $rooms }.

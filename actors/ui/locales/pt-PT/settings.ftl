@@ -396,3 +396,7 @@ desk-share-reached = O seu limite de quartos sem cartão foi atingido em { $coun
     }.
 desk-missing-doors = { $name }: há { $rooms } quartos à venda, mas só { $doors } com número. Acrescente os outros ou reduza a quantidade.
 desk-rooms-on-sale = { $name }: { $rooms } à venda, { $doors } com número. A quantidade está em Tipos de quarto.
+settings-save-again = Ainda nada foi guardado: guarde de novo para continuar.
+settings-period-is-over = Um período termina em { $date }, ou seja, no passado, e não se aplica a nenhuma noite futura. O ano está certo?
+settings-season-removed = Os preços da época { $name } seriam eliminados dos seus planos tarifários. Não é possível anular.
+settings-rooms-removed = { $name }: estes quartos seriam removidos: { $numbers }. Quartos à venda depois: { $rooms }.

@@ -1,7 +1,8 @@
 //! The typed values of a form, and its errors.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
+use domain::Date;
 use group::{Call, Failure};
 use input::{Faults, Member, Shape};
 use poem::Response;
@@ -35,6 +36,8 @@ pub(crate) struct FormState {
     pub(super) posted_rows: usize,
     /// The draft of a new row by the path of its list, where it has more than the defaults of its type.
     pub(super) new_rows: BTreeMap<String, Value>,
+    /// What the user has to see before a valid form is saved.
+    pub questions: Vec<String>,
     /// The idempotency key with which the form was posted.
     once: String,
     /// The version of the stored value, and the one that the form was opened with.
@@ -72,6 +75,7 @@ impl FormState {
             refresh: String::new(),
             posted_rows: 0,
             new_rows: BTreeMap::new(),
+            questions: Vec::new(),
             once: String::new(),
             version: String::new(),
             opened_with: None,
@@ -136,6 +140,16 @@ impl FormState {
     pub fn origins(&self, list: &str) -> Vec<Option<usize>> {
         let rows = self.shown.draft.pointer(list).and_then(Value::as_array).into_iter().flatten();
         rows.map(|row| row[draft::ORIGIN].as_str()?.parse().ok()).collect()
+    }
+
+    /// The last day of each period in the form, with the text of its first.
+    pub fn periods(&self) -> BTreeSet<(Date, String)> {
+        let filled = draft::differences("", &Value::Null, &self.shown.draft);
+        let period = |(path, _): &(String, String)| {
+            let first = self.typed(&format!("{}_from", path.strip_suffix("_until")?));
+            Some((self.typed(path).parse().ok()?, first.to_owned()))
+        };
+        filled.iter().filter_map(period).collect()
     }
 
     pub fn is_valid(&self) -> bool {

@@ -25,8 +25,8 @@ pub(crate) struct Sheet {
     pub warnings: Vec<String>,
     /// The bookings that saving would give other taxes.
     pub tax_change: Option<taxes::TaxChange>,
-    /// Present if the form is valid, and is saved when it is sent again.
-    pub reviewed: Option<Reviewed>,
+    /// The questions about a valid form, which is saved when it is sent again.
+    pub reviewed: Option<(Reviewed, Vec<String>)>,
 }
 
 /// The result of a request for a form.
@@ -71,7 +71,7 @@ impl Editor<'_> {
         let shown = |form: &Form<T>, tax_change, reviewed| {
             Outcome::Shown(Sheet { subject, form: form.view(), warnings: Vec::new(), tax_change, reviewed })
         };
-        let unread = form.snapshot();
+        let (unread, stored_periods) = (form.snapshot(), form.periods());
         let is_read = form.submitted(self.context, self.fields)?.is_some();
         if (is_read || !form.is_valid()) && form.is_based_on(&unread) {
             // Also with invalid fields, so that all errors are shown together.
@@ -79,10 +79,14 @@ impl Editor<'_> {
             apply(form.value.clone(), &mut form, &mut edit);
             let (hotel, locale) = (&edit.input.hotel, self.context.locale);
             let goes_live = hotel.active && self.stored.is_some_and(|stored| !stored.hotel.active);
+            let today = format::today_in(self.context.hotel_now, &hotel.time_zone);
+            for (last, _) in form.periods().difference(&stored_periods).filter(|(last, _)| *last < today) {
+                let date = format::day(locale, *last);
+                form.questions.push(text!(locale, "settings-period-is-over", date = date));
+            }
             if form.is_valid()
                 && (goes_live || subject == "taxes")
-                && let Some(night) =
-                    hotel.untaxed_from(format::today_in(self.context.hotel_now, &hotel.time_zone))
+                && let Some(night) = hotel.untaxed_from(today)
             {
                 let why = text!(locale, "desk-untaxed", date = format::day(locale, night));
                 form.fail(text!(locale, "desk-nothing-saved"), why);
@@ -91,9 +95,10 @@ impl Editor<'_> {
             if form.is_valid() {
                 let saved = match taxes::to_review(self.context, self.call, self.stored, &edit).await {
                     Ok(change) => {
-                        let reviewed = self.fields.reviewed(&change.as_ref().map(|one| &one.taxes));
-                        if change.is_some() && !reviewed.is_same {
-                            return Ok(shown(&form, change, Some(reviewed)));
+                        let reviewed =
+                            self.fields.reviewed(&(&form.questions, change.as_ref().map(|one| &one.taxes)));
+                        if (change.is_some() || !form.questions.is_empty()) && !reviewed.is_same {
+                            return Ok(shown(&form, change, Some((reviewed, form.questions.clone()))));
                         }
                         hotels::save(self.context.client(), self.call, self.stored, edit).await
                     }

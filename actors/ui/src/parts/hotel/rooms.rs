@@ -102,6 +102,11 @@ pub(super) async fn edit_all(editor: Editor<'_>) -> Result<Outcome, PageError> {
             }
             (room_type.name, room_type.sleeps, room_type.active) = (row.name, row.sleeps, row.active);
             room_type.rooms = row.rooms.unwrap_or(all.len() as u32);
+            let gone = ranges(&own.into_iter().filter(|number| !all.contains(number)).collect::<Vec<_>>());
+            let (name, left) = (&room_type.name, room_type.rooms);
+            let question =
+                text!(context.locale, "settings-rooms-removed", name = name, numbers = &gone, rooms = left);
+            form.questions.extend((!gone.is_empty()).then_some(question));
         }
     });
     saved.await

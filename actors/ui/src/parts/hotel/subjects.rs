@@ -130,7 +130,10 @@ fn apply_new_names(input: &mut HotelInput, old: &Hotel, form: &mut Form<Hotel>, 
         input.plan.rules.seasonal_amounts.retain_mut(|price| {
             rename(0, &mut price.season);
             let Some(name) = &price.season else { return true };
-            let Some(row) = new[0].iter().rposition(|season| season == name) else { return false };
+            let Some(row) = new[0].iter().rposition(|season| season == name) else {
+                form.questions.push(text!(locale, "settings-season-removed", name = name));
+                return false;
+            };
             // Two seasons that get one name become one, which has one price.
             let other = amounts.insert(name.clone(), price.amount);
             if other.is_some_and(|other| other != price.amount) {
