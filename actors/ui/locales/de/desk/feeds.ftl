@@ -31,3 +31,5 @@ desk-missing-price = Das Zimmer hat noch keinen Preis.
 desk-missing-enter-name = Namen eintragen
 desk-missing-enter-party = Personen eintragen
 desk-missing-enter-price = Preis eintragen
+desk-remove-calendar = Diesen Kalender entfernen?
+desk-remove-calendar-warning = Die Nächte, die er sperrt, gehen sofort in den Verkauf, auch wenn Gäste sie beim Portal gebucht haben.

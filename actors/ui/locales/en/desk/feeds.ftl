@@ -31,3 +31,5 @@ desk-missing-price = The room has no price yet.
 desk-missing-enter-name = Enter the name
 desk-missing-enter-party = Enter the guests
 desk-missing-enter-price = Enter the price
+desk-remove-calendar = Remove this calendar?
+desk-remove-calendar-warning = The nights that it closes go on sale at once, even if guests have booked them at the portal.

@@ -31,3 +31,5 @@ desk-missing-price = La habitación aún no tiene precio.
 desk-missing-enter-name = Indicar nombre
 desk-missing-enter-party = Indicar huéspedes
 desk-missing-enter-price = Indicar precio
+desk-remove-calendar = ¿Quitar este calendario?
+desk-remove-calendar-warning = Las noches que cierra salen a la venta de inmediato, aunque haya huéspedes que las reservaron en el portal.

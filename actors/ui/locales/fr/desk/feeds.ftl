@@ -31,3 +31,5 @@ desk-missing-price = La chambre n’a pas encore de prix.
 desk-missing-enter-name = Saisir le nom
 desk-missing-enter-party = Saisir les occupants
 desk-missing-enter-price = Saisir le prix
+desk-remove-calendar = Retirer ce calendrier ?
+desk-remove-calendar-warning = Les nuits qu’il ferme sont aussitôt remises en vente, même si des clients les ont réservées sur le portail.

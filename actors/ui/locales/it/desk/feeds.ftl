@@ -31,3 +31,5 @@ desk-missing-price = La camera non ha ancora un prezzo.
 desk-missing-enter-name = Inserisci nome
 desk-missing-enter-party = Inserisci ospiti
 desk-missing-enter-price = Inserisci prezzo
+desk-remove-calendar = Rimuovere questo calendario?
+desk-remove-calendar-warning = Le notti che chiude tornano subito in vendita, anche se degli ospiti le hanno prenotate sul portale.

@@ -31,3 +31,5 @@ desk-missing-price = O quarto ainda não tem preço.
 desk-missing-enter-name = Indicar o nome
 desk-missing-enter-party = Indicar hóspedes
 desk-missing-enter-price = Indicar o preço
+desk-remove-calendar = Remover este calendário?
+desk-remove-calendar-warning = As noites que fecha ficam logo à venda, mesmo que haja hóspedes que as reservaram no portal.
