@@ -14,6 +14,9 @@ use crate::records::SETTINGS;
 
 /// The most stays that are priced for a room type. A price can depend on the weekday.
 const STAYS_PRICED_MAX: usize = 7;
+/// Guests expect to find a stay of at most so many nights, so many days ahead.
+const USUAL_NIGHTS_MAX: u32 = 7;
+const USUAL_DAYS_AHEAD: i32 = 30;
 
 pub(super) fn of_hotel(view: &View<'_>, hotel: &Hotel) -> OnlineSales {
     let settings = view.get(&SETTINGS, &0).unwrap_or_default();
@@ -22,7 +25,7 @@ pub(super) fn of_hotel(view: &View<'_>, hotel: &Hotel) -> OnlineSales {
     // Most room types suggest the same stay, so its reasons are kept.
     let mut unsold_by_stay = BTreeMap::new();
     let mut nights_with_room = BTreeSet::<Date>::new();
-    let mut room_types = Vec::new();
+    let (mut room_types, mut limited) = (Vec::new(), Vec::new());
     for room_type in hotel.room_types.iter().filter(|one| hotel.active && one.active) {
         let (private, public): (Vec<_>, Vec<_>) =
             room_type.rate_plans.iter().filter(|plan| plan.active).partition(|plan| plan.is_private);
@@ -39,7 +42,7 @@ pub(super) fn of_hotel(view: &View<'_>, hotel: &Hotel) -> OnlineSales {
         // Without a suggestion, the night that lacks the least has the reason.
         let night = free.first().copied().or_else(|| open().next()).unwrap_or(today);
         let stays = free.iter().copied().filter_map(from).take(STAYS_PRICED_MAX);
-        let try_stay = |stay: StayDates| {
+        let mut try_stay = |stay: StayDates| {
             let ask = || offers::unsold(view, hotel, stay);
             let unsold =
                 unsold_by_stay.entry((stay.check_in(), stay.check_out())).or_insert_with(ask).as_ref();
@@ -47,16 +50,26 @@ pub(super) fn of_hotel(view: &View<'_>, hotel: &Hotel) -> OnlineSales {
                 unsold.map_or(Some(Unavailable::NoPrice), |why| why.get(&room_type.id).copied());
             TriedStay { stay, unavailable }
         };
-        let mut tried = stays.chain(StayDates::new(night, night.plus_days(1))).map(try_stay).peekable();
+        let mut tried = stays.chain(StayDates::new(night, night.plus_days(1))).map(&mut try_stay).peekable();
         let first = tried.peek().copied();
         let best = tried.find(|tried| tried.unavailable.is_none()).or(first);
+        let soon = today.plus_days(USUAL_DAYS_AHEAD);
+        let usual = best.filter(|best| best.unavailable.is_none()).and_then(|TriedStay { stay, .. }| {
+            if stay.length() > USUAL_NIGHTS_MAX {
+                return StayDates::new(stay.check_in(), stay.check_in().plus_days(1)).ok();
+            }
+            let is_limited =
+                stay.check_in() > soon || !public.iter().any(|plan| plan.rules.is_in_window(soon, today));
+            StayDates::new(soon, soon.plus_days(stay.length() as i32)).ok().filter(|_| is_limited)
+        });
+        limited.extend(usual.map(|stay| (room_type.id, try_stay(stay))));
         room_types.extend(best.map(|best| (room_type.id, best)));
         nights_with_room.extend(&free);
     }
     let unguaranteed_rooms_max = settings.unguaranteed_rooms_max(hotel);
-    let mut nights_at_limit = unguaranteed_rooms_max.map_or_default(|max| nights_at(view, hotel, today, max));
-    nights_at_limit.retain(|night| nights_with_room.contains(night));
-    OnlineSales { room_types, unguaranteed_rooms_max, nights_at_limit }
+    let at_limit = |max| nights_at(view, hotel, today, nights_with_room, max);
+    let nights_at_limit = unguaranteed_rooms_max.map_or_default(at_limit);
+    OnlineSales { room_types, limited, unguaranteed_rooms_max, nights_at_limit }
 }
 
 /// The shortest stay from `arrival` that has only `free` nights, and that the rate plan allows.
@@ -76,8 +89,8 @@ fn shortest_stay(
     stays.find(|stay| DayRestrictions::obstacles(*stay, on(arrival), on(stay.check_out())).next().is_none())
 }
 
-/// The nights of coming stays on which at least so many rooms, and at least one, are booked without a card.
-fn nights_at(view: &View<'_>, hotel: &Hotel, today: Date, rooms_min: u64) -> Vec<Date> {
+/// Those of the `nights` on which at least `limit` rooms are booked without a card.
+fn nights_at(view: &View<'_>, hotel: &Hotel, today: Date, nights: BTreeSet<Date>, limit: u64) -> Vec<Date> {
     let mut rooms = BTreeMap::<Date, u64>::new();
     let after = (hotel.id, today, ReservationId(u128::MAX));
     for ((_, check_out, _), row) in view.scan_after(&UNPAID, &(hotel.id,), &after, false) {
@@ -85,5 +98,5 @@ fn nights_at(view: &View<'_>, hotel: &Hotel, today: Date, rooms_min: u64) -> Vec
             *rooms.entry(night).or_default() += u64::from(row.unguaranteed_rooms);
         }
     }
-    rooms.into_iter().filter(|(_, rooms)| *rooms >= rooms_min.max(1)).map(|(night, _)| night).collect()
+    nights.into_iter().filter(|night| rooms.get(night).copied().unwrap_or(0) >= limit).collect()
 }

@@ -16,7 +16,7 @@ use super::day_rows::{self, Lists, StayList, TaskKind};
 use super::findings::{self, ShownFinding};
 use super::lost_period::{self, Checklist};
 use super::words;
-use crate::kit::{PageError, format, text};
+use crate::kit::{PageContext, PageError, format, text};
 use crate::parts::readiness::SalesObstacle;
 
 /// The longest wait for `payments` and `channels`. Guests can be checked in without them.
@@ -83,7 +83,7 @@ impl OtherTasks {
     }
 
     /// The number of all tasks of the hotel.
-    pub fn count_with(&self, audit: &NightAudit) -> usize {
+    pub fn count_with(&self, context: &PageContext, audit: &NightAudit) -> usize {
         audit.tasks.iter().filter(|(task, id, _)| !day_rows::is_repeated(audit, *task, *id)).count()
             + audit.faults as usize
             + audit.waiting_messages as usize
@@ -95,7 +95,7 @@ impl OtherTasks {
             + usize::from(audit.untaxed_from.is_some())
             + audit.missing_doors.len()
             + audit.online_sales.room_types.iter().filter(|(_, tried)| tried.unavailable.is_some()).count()
-            + usize::from(!audit.online_sales.nights_at_limit.is_empty())
+            + usize::from(!nights_at_limit(context, audit).is_empty())
             + usize::from(!audit.surge.is_empty())
             + usize::from(self.has_failing_stripe)
             + usize::from(self.has_failing_connection)
@@ -174,9 +174,9 @@ pub(super) async fn view(lists: &Lists<'_>, day: &Day, others: OtherTasks) -> Re
     let locale = context.locale;
     let on_sale = audit.online_sales.room_types.iter();
     let unsold = on_sale.filter_map(|&(id, tried)| {
-        SalesObstacle::unsold(locale, &desk.hotel, desk.room_type_name(id), tried)
+        SalesObstacle::unsold(locale, &desk.hotel, "setup-check-unsold", desk.room_type_name(id), tried)
     });
-    let nights = &audit.online_sales.nights_at_limit;
+    let nights = nights_at_limit(context, audit);
     let at_limit = nights.first().map(|first| {
         let text =
             text!(locale, "desk-share-reached", count = nights.len(), first = format::day(locale, *first));
@@ -184,7 +184,7 @@ pub(super) async fn view(lists: &Lists<'_>, day: &Day, others: OtherTasks) -> Re
     });
     Ok(Tasks {
         sales_obstacles: unsold.chain(at_limit).collect(),
-        count: others.count_with(audit),
+        count: others.count_with(context, audit),
         untaxed_from: audit.untaxed_from,
         missing_doors: audit.missing_doors.iter().filter_map(missing_doors).collect(),
         loss,
@@ -198,6 +198,12 @@ pub(super) async fn view(lists: &Lists<'_>, day: &Day, others: OtherTasks) -> Re
         lists: of_kinds.filter(|list| list.count > 0).collect(),
         others,
     })
+}
+
+/// A hotel that takes cards can ask each guest for one. That is a decision, and no task.
+fn nights_at_limit<'a>(context: &PageContext, audit: &'a NightAudit) -> &'a [Date] {
+    let is_meant = audit.online_sales.unguaranteed_rooms_max == Some(0) && context.site.has_bank();
+    if is_meant { &[] } else { &audit.online_sales.nights_at_limit }
 }
 
 /// Consecutive nights that lack the same rooms are one task.

@@ -60,8 +60,8 @@ impl SalesObstacle {
         Self { text, remedy, href: href.to_owned(), needs_administrator: href.starts_with("/operate") }
     }
 
-    /// Why guests find no stay in the room type with this name, unless they are offered the one that was tried.
-    pub fn unsold(locale: Locale, hotel: &Hotel, name: &str, tried: TriedStay) -> Option<Self> {
+    /// The message `key` about the room type with this name, with the reason why the stay that was tried is not offered, if it is not.
+    pub fn unsold(locale: Locale, hotel: &Hotel, key: &str, name: &str, tried: TriedStay) -> Option<Self> {
         let why = tried.unavailable?;
         let (remedy, page) = match why {
             Unavailable::Closed { .. } | Unavailable::SoldOut | Unavailable::Restricted(_) => {
@@ -70,7 +70,7 @@ impl SalesObstacle {
             _ => ("settings-rate-plans", "hotel/rate-plans"),
         };
         let (date, reason) = (format::day(locale, tried.stay.check_in()), wording::for_staff(locale, &why));
-        let text = text!(locale, "setup-check-unsold", name = name, date = date, reason = reason);
+        let text = text!(locale, key, name = name, date = date, reason = reason);
         Some(Self::new(text, remedy, &format!("/desk/{}/{page}", hotel.id)))
     }
 
@@ -167,27 +167,35 @@ impl Readiness {
         let locale = context.locale;
         let sells_any = sales.room_types.iter().any(|(_, tried)| tried.unavailable.is_none());
         let verdict = if sells_any { Verdict::SomeRoomsUnsold } else { Verdict::NotReady };
-        for RoomType { id, name, .. } in hotel.room_types.iter().filter(|one| hotel.active && one.active) {
+        let has_bank = context.site.has_bank();
+        let takes_nobody = sales.unguaranteed_rooms_max == Some(0) && !has_bank;
+        for RoomType { id, name, active, .. } in hotel.room_types.iter().filter(|_| hotel.active) {
             let Some(&(_, tried)) = sales.room_types.iter().find(|(one, _)| one == id) else {
-                let text = text!(locale, "setup-check-private", name = name);
-                let href = format!("/desk/{}/hotel/rate-plans", hotel.id);
-                self.notes.push(SalesObstacle::new(text, "settings-rate-plans", &href));
+                let (key, remedy, page) = match active {
+                    true => ("setup-check-private", "settings-rate-plans", "rate-plans"),
+                    false => ("setup-check-off-sale", "settings-room-types", "room-types"),
+                };
+                let href = format!("/desk/{}/hotel/{page}", hotel.id);
+                self.notes.push(SalesObstacle::new(text!(locale, key, name = name), remedy, &href));
                 continue;
             };
             let date = format::day(locale, tried.stay.check_in());
-            match SalesObstacle::unsold(locale, hotel, name, tried) {
+            let why = |key, tried| SalesObstacle::unsold(locale, hotel, key, name, tried);
+            match why("setup-check-unsold", tried) {
                 Some(obstacle) => self.add(verdict, obstacle),
+                None if takes_nobody => {}
                 None => self.passed.push(text!(locale, "setup-check-night", name = name, date = date)),
             }
+            let limited = sales.limited.iter().find(|(one, _)| one == id);
+            self.notes.extend(limited.and_then(|(_, usual)| why("setup-check-limited", *usual)));
         }
-        let has_bank = context.site.has_bank();
         let needs_no_card =
             |plan: &RatePlan| plan.payment.way_to_pay(&hotel.invoicing, has_bank) != WayToPay::Card;
         if let Some(max) = sales.unguaranteed_rooms_max.filter(|_| plans_on_sale(hotel).any(needs_no_card)) {
             let text =
                 text!(locale, "setup-check-share", max = max as i64, rooms = hotel.rooms_on_sale() as i64);
             let limit = SalesObstacle::without_card(context, hotel, text);
-            if max == 0 && !has_bank { self.add(Verdict::NotReady, limit) } else { self.notes.push(limit) }
+            if takes_nobody { self.add(Verdict::NotReady, limit) } else { self.notes.push(limit) }
         }
     }
 

@@ -9,6 +9,8 @@ pub struct OnlineSales {
     /// Each room type on sale, with the first stay that visitors are offered or else the nearest to an offer. Those that have only
     /// private rate plans are absent: that is the hotel's decision, and no task.
     pub room_types: Vec<(RoomTypeId, super::TriedStay)>,
+    /// The room types that are offered only for distant, imminent or very long stays, each with a usual stay that they refuse.
+    pub limited: Vec<(RoomTypeId, super::TriedStay)>,
     /// See [`Settings::unguaranteed_rooms_max`](super::Settings::unguaranteed_rooms_max).
     pub unguaranteed_rooms_max: Option<u64>,
     /// The nights that have reached this limit, and still have a free room.

@@ -26,3 +26,5 @@ setup-check-share = Ohne Karte können Gäste pro Nacht { $max } Ihrer { $rooms 
 setup-check-need-card = Weitere Gäste müssen eine Karte angeben.
 setup-check-turned-away = Da Sie online keine Karten annehmen, verkauft Ihre Website die übrigen Zimmer nicht.
 setup-check-change-limit = Grenze ändern
+setup-check-off-sale = { $name } ist nicht im Verkauf.
+setup-check-limited = { $name } ist nur in engen Grenzen buchbar. Eine Suche ab { $date } ergibt zum Beispiel: { $reason }

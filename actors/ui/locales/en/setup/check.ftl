@@ -27,3 +27,5 @@ setup-check-share = Guests can book { $max } of your { $rooms } rooms a night wi
 setup-check-need-card = Further guests must give a card.
 setup-check-turned-away = You take no cards online, so your site does not sell the other rooms.
 setup-check-change-limit = Change the limit
+setup-check-off-sale = { $name } is off sale.
+setup-check-limited = { $name } is sold only within narrow limits. A search from { $date }, for example, finds this: { $reason }

@@ -26,3 +26,5 @@ setup-check-share = Sin tarjeta, los huéspedes pueden reservar { $max } de sus 
 setup-check-need-card = Los demás deben indicar una tarjeta.
 setup-check-turned-away = Como no acepta tarjetas en línea, su web no vende las demás habitaciones.
 setup-check-change-limit = Cambiar el límite
+setup-check-off-sale = { $name } no está a la venta.
+setup-check-limited = { $name } solo se vende con límites estrictos. Una búsqueda desde el { $date }, por ejemplo, da este resultado: { $reason }

@@ -26,3 +26,5 @@ setup-check-share = Sans carte, les clients peuvent réserver { $max } de vos { 
 setup-check-need-card = Les clients suivants doivent fournir une carte.
 setup-check-turned-away = Comme vous n’acceptez pas les cartes en ligne, votre site ne vend pas les autres chambres.
 setup-check-change-limit = Modifier la limite
+setup-check-off-sale = { $name } n’est pas en vente.
+setup-check-limited = { $name } ne se vend que dans des limites étroites. Une recherche à partir du { $date } donne par exemple ceci : { $reason }

@@ -26,3 +26,5 @@ setup-check-share = Senza carta gli ospiti possono prenotare { $max } delle Sue 
 setup-check-need-card = Gli altri ospiti devono indicare una carta.
 setup-check-turned-away = Poiché non accetta carte online, il Suo sito non vende le altre camere.
 setup-check-change-limit = Modifica il limite
+setup-check-off-sale = { $name } non è in vendita.
+setup-check-limited = { $name } si vende solo entro limiti stretti. Una ricerca dal { $date }, per esempio, dà questo risultato: { $reason }

@@ -26,3 +26,5 @@ setup-check-share = Sem cartão, os hóspedes podem reservar { $max } dos seus {
 setup-check-need-card = Os restantes hóspedes têm de indicar um cartão.
 setup-check-turned-away = Como não aceita cartões online, o seu site não vende os restantes quartos.
 setup-check-change-limit = Alterar o limite
+setup-check-off-sale = { $name } não está à venda.
+setup-check-limited = { $name } só se vende dentro de limites apertados. Uma pesquisa a partir de { $date }, por exemplo, dá este resultado: { $reason }
