@@ -59,6 +59,10 @@ struct NightAudit {
     untaxed_from: Option<edge::Date>,
     /// The room types that sell more rooms than they have numbered ones. Add the missing rooms, or lower the count.
     partly_numbered_room_type_ids: Vec<String>,
+    /// The active room types in which visitors are offered no stay at all: they lack a price or a free room, or are closed or restricted.
+    unbookable_room_type_ids: Vec<Id<RoomTypeId>>,
+    /// The nights that have a free room, but have reached the hotel's `unguaranteed_rooms_percent`.
+    unguaranteed_limit_dates: Vec<edge::Date>,
 }
 
 /// The time whose changes may be lost. Card payments and portals' bookings come back by themselves or as findings. Enter these again:
@@ -116,6 +120,8 @@ struct Overbooking {
 
 impl From<reservations::NightAudit> for NightAudit {
     fn from(audit: reservations::NightAudit) -> Self {
+        let sales = audit.online_sales;
+        let unsold = sales.room_types.iter().filter(|(_, tried)| tried.unavailable.is_some());
         let task = |(task, reservation, stay): (AuditTask, ReservationId, Option<u16>)| NightAuditTask {
             kind: task.into(),
             reservation_id: Id(reservation),
@@ -134,6 +140,8 @@ impl From<reservations::NightAudit> for NightAudit {
             enquiry_count: audit.enquiries,
             untaxed_from: audit.untaxed_from.map(api_types::date),
             partly_numbered_room_type_ids: audit.missing_doors.iter().map(|(id, _)| id.to_string()).collect(),
+            unbookable_room_type_ids: unsold.map(|(id, _)| Id(*id)).collect(),
+            unguaranteed_limit_dates: sales.nights_at_limit.into_iter().map(api_types::date).collect(),
             lost_period: audit.loss.map(|loss| LostPeriod {
                 started_at: loss.period.since.into(),
                 ended_at: loss.period.until.into(),
