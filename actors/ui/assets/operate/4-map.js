@@ -105,7 +105,7 @@ function row(group, nodes) {
     const planning = planned.find((one) => one.group === group.group && [...one.take, ...one.leave].includes(node.name));
     place.className = planning ? (planning.take.includes(node.name) ? "taking" : "leaving") : "";
     const part = moving && !moving.leader_only && moving.bytes_total ? Math.round((100 * moving.bytes_done) / moving.bytes_total) : null;
-    const figures = replica && (replica.up ? [leads ? "leads" : replica.role === "learner" ? "learns" : "follows", bytes(replica.bytes), replica.lag ? `${replica.lag} behind` : ""] : ["away"]).filter(Boolean);
+    const figures = replica && (replica.up ? [leads ? "leads" : replica.role === "learner" ? "learns" : group.leader ? "follows" : "waits", bytes(replica.bytes), replica.lag ? `${replica.lag} behind` : ""] : ["away"]).filter(Boolean);
     const text = moving && !leads ? `${words(moving.phase)}${part === null ? "" : ` ${part} %`}` : "";
     fill(place, JSON.stringify([figures, text, leads, planning]), () => [
       replica ? chip(group.group, node.name, figures, { leads, up: replica.up, learner: replica.role === "learner" }) : "",
