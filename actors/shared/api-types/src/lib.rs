@@ -10,7 +10,6 @@
 //! Deliberately absent: types of a single API; business rules.
 
 mod body;
-mod bounded;
 pub mod channel_message;
 mod extra;
 mod guest;
@@ -32,7 +31,6 @@ mod terms;
 mod timeline;
 
 pub use body::{Body, OptionalBody, read_body};
-pub use bounded::Bounded;
 pub use extra::{BookedExtra, extra_choices};
 pub use guest::{Guest, ReservationGuest};
 pub use id::{Id, hotel_in_path, id_in_body, id_in_path, stay_in_body, stay_in_path};

@@ -55,7 +55,8 @@ struct AriNight {
     /// Whether the day is closed to departure.
     closed_to_departure: bool,
     /// The price of a room by the number of adults, in minor units, with included taxes only. It is not sold to other numbers.
-    amounts: BTreeMap<String, api_types::Bounded<i64, 0, { (1 << 53) - 1 }>>,
+    #[oai(validator(minimum(value = "0"), maximum(value = "9007199254740991")))]
+    amounts: BTreeMap<String, i64>,
 }
 
 /// A rule of a rate plan that amounts by night cannot express.
