@@ -17,6 +17,7 @@ use visitor::limits::VisitorLimits;
 const REFUND_ATTEMPTS_MAX: u32 = 10;
 
 /// Why a payment, a refund or a void was not made, by the service whose refusal it is.
+#[derive(derive_more::From)]
 pub enum PaymentError {
     Reservations(Failure<Refusal>),
     Payments(Failure<payments::Refusal>),
@@ -32,9 +33,7 @@ pub async fn pay_by_card(
     (limits, address): (&VisitorLimits, ClientAddress),
     start: StartPayment,
 ) -> Result<PaymentId, PaymentError> {
-    start
-        .check()
-        .map_err(|field| PaymentError::Payments(Failure::Refused(payments::Refusal::Invalid(field))))?;
+    start.check().map_err(|field| Failure::Refused(payments::Refusal::Invalid(field)))?;
     opened(limits.try_card(call, address, client.call(call, start)).await)
 }
 
@@ -75,12 +74,10 @@ pub async fn move_credit(
 }
 
 fn opened(reply: Result<PaymentOpening, Failure<Refusal>>) -> Result<PaymentId, PaymentError> {
-    match reply.map_err(PaymentError::Reservations)? {
+    match reply? {
         PaymentOpening::Opened(payment) => Ok(payment),
-        PaymentOpening::NotPayable(why) => {
-            Err(PaymentError::Reservations(Failure::Refused(Refusal::NotPayable(why))))
-        }
-        PaymentOpening::Refused(refusal) => Err(PaymentError::Payments(Failure::Refused(refusal))),
+        PaymentOpening::NotPayable(why) => Err(Failure::Refused(Refusal::NotPayable(why)).into()),
+        PaymentOpening::Refused(refusal) => Err(Failure::Refused(refusal).into()),
     }
 }
 
@@ -124,9 +121,7 @@ pub async fn refund(
             )) => return outcome,
             refused => {
                 for (reservation, line) in discounts {
-                    take_back_discount(client, call, request.payment, reservation, line)
-                        .await
-                        .map_err(PaymentError::Reservations)?;
+                    take_back_discount(client, call, request.payment, reservation, line).await?;
                 }
                 return refused;
             }
@@ -176,8 +171,7 @@ async fn try_refund(
 ) -> Result<RefundId, PaymentError> {
     let RequestRefund { payment, amount, method, .. } = request;
     let RefundChoice { beyond_credit, lines, expect, allows_overdraft } = choice;
-    let checked = client.call(&call.part("check"), CheckRefund { payment, amount, method, expect }).await;
-    let checked = checked.map_err(PaymentError::Payments)?;
+    let checked = client.call(&call.part("check"), CheckRefund { payment, amount, method, expect }).await?;
     let Refundable { reservation, is_booked, left, others, .. } = checked.clone();
     let request = RequestRefund { expect: Some(checked), ..request };
     if !is_booked {
@@ -196,11 +190,10 @@ async fn try_refund(
         reason,
         allows_overdraft,
     };
-    let PreparedRefund { amount, discount } =
-        client.call(call, prepare).await.map_err(PaymentError::Reservations)?;
+    let PreparedRefund { amount, discount } = client.call(call, prepare).await?;
     discounts.extend(discount.map(|line| (reservation, line)));
     let request = RequestRefund { amount: Some(amount), ..request };
-    let refund = client.call(call, request).await.map_err(PaymentError::Payments)?;
+    let refund = client.call(call, request).await?;
     await_folio(client, call, reservation, payment, left - amount).await;
     Ok(refund)
 }
@@ -235,7 +228,7 @@ pub async fn settle_refund(client: &Client, call: &Call, request: SettleRefund) 
 pub async fn void(client: &Client, call: &Call, request: VoidPayment) -> Result<(), PaymentError> {
     let payment = request.payment;
     check_method(client, call, payment, request.replace_with).await?;
-    client.call(call, request).await.map_err(PaymentError::Payments)?;
+    client.call(call, request).await?;
     if let Ok(paid) = client.call(&call.preliminary(), GetPayment { payment }).await {
         await_folio(client, call, paid.reservation, payment, 0).await;
     }
@@ -261,7 +254,7 @@ async fn check_method(
     let Some(hotel) = paid.filter(|paid| is_other(paid.hotel_method)).and_then(|paid| paid.hotel) else {
         return Ok(());
     };
-    let hotel = client.call(call, GetHotel { hotel }).await.map_err(PaymentError::Reservations)?;
+    let hotel = client.call(call, GetHotel { hotel }).await?;
     NotPayable::check_method(&hotel, method).map_err(|why| {
         let is_cash = why == NotPayable::CashTurnedOff;
         let refusal = if is_cash { CashRefusal::TurnedOff.into() } else { Refusal::NotPayable(why) };
@@ -285,7 +278,7 @@ async fn check_owed(
         Err(failure) => return Err(PaymentError::Payments(failure)),
     };
     let call = &call.preliminary();
-    let paid = client.call(call, GetPayment { payment }).await.map_err(PaymentError::Payments)?;
+    let paid = client.call(call, GetPayment { payment }).await?;
     let Some(failed) = paid.refunds.iter().find(|one| one.id == refund && one.is_unresolved()) else {
         return Ok(Some(checked));
     };
