@@ -94,7 +94,7 @@ async function guest(page, hasScripts, hotel, api, day) {
 
   if (!hasScripts) return;
   // The form of a booking that was made is forgotten. That of the next one is kept during a visit to the sign-in's page.
-  await choose(stay(8, 2));
+  await toCheckout(stay(8, 2));
   await page.waitForLoadState();
   assert.equal(await page.locator("#f-requests").inputValue(), "");
   await who(page, "late@guest.example");

@@ -42,7 +42,7 @@ fn templates() -> Vec<(String, String)> {
     found
 }
 
-/// A call of `t` or `text!` with a literal key.
+/// A call of `t`, `text!` or `Desk::act` with a literal key.
 struct Use {
     place: String,
     key: String,
@@ -78,12 +78,14 @@ fn uses() -> Vec<Use> {
             let key = arguments.get(key_at).and_then(|key| key.strip_prefix('"')?.strip_suffix('"'));
             let Some(key) = key.filter(|key| !is_longer_name && !key.contains('~')) else { continue };
             let name = |argument: &String| argument.split('=').next().unwrap().trim().to_owned();
-            let variables = arguments[key_at + 1..].iter().map(name).collect();
+            let variables =
+                arguments[key_at + 1..].iter().filter(|one| one.contains('=')).map(name).collect();
             found.push(Use { place: place.to_owned(), key: key.to_owned(), variables });
         }
     };
     for (name, code) in files("src", "rs") {
         read(&name, &code, "text!(", 1);
+        read(&name, &code, "desk.act(", 2);
     }
     for (name, code) in templates() {
         read(&name, &code, "t(", 0);
