@@ -3,20 +3,16 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use contracts::channels::booking_key;
 use group::work::Deadline;
 use language::Locale;
-use protocol::codec;
 
 use super::{Choices, RepeatedRows};
-use crate::values::{can_be, date_in, is_date};
+use crate::values::is_date;
 use crate::words::{one_line, words};
-use crate::{COLUMNS, Column, DateOrder, DecimalMark, LineError, Question, Row, Sheet, formula, vocabulary};
+use crate::{COLUMNS, Column, DateOrder, DecimalMark, LineError, Row, Sheet, formula, vocabulary};
 
 /// Other programs write these into an empty cell.
 const BLANKS: [&str; 8] = ["-", "--", "–", "—", "n/a", "#n/a", "null", "none"];
-/// The values by which the content of a column is judged.
-const SAMPLES: usize = 50;
 
 /// How a file is read.
 #[derive(Debug, Clone)]
@@ -28,7 +24,7 @@ pub struct Layout {
     /// See [`Summary::warnings`](super::Summary::warnings).
     pub warnings: BTreeMap<String, Vec<u64>>,
     /// The positions of the rows of each.
-    bookings: Vec<Vec<usize>>,
+    pub(super) bookings: Vec<Vec<usize>>,
     /// Given or recognised. `None` if they make no difference, or have to be asked for.
     pub date_order: Option<DateOrder>,
     pub decimal_mark: Option<DecimalMark>,
@@ -46,7 +42,7 @@ pub struct Layout {
     pub choices: Arc<Choices>,
     /// [`Choices::values`] in lower case.
     values: BTreeMap<String, String>,
-    positions: BTreeMap<&'static str, usize>,
+    pub(super) positions: BTreeMap<&'static str, usize>,
 }
 
 impl Layout {
@@ -174,36 +170,6 @@ impl Layout {
         self.rows().any(|row| !self.text(row, column).is_empty())
     }
 
-    /// The source of a row and its number there. The portal's own number is preferred: later revisions come with it.
-    pub(super) fn identity(&self, row: &Row) -> (Option<String>, String) {
-        let [source, own, at_portal] =
-            ["source", "reference", "portal_reference"].map(|column| self.text(row, column));
-        let portal = self.portal.or_else(|| vocabulary::portal(&source));
-        let id = if own.is_empty() || (portal.is_some() && !matches!(&*at_portal, "" | "0")) {
-            at_portal
-        } else {
-            own
-        };
-        let id = if id.is_empty() && !self.is_own { self.derived_id(row) } else { id };
-        let source = portal.filter(|_| !self.is_own).map_or(source, str::to_owned);
-        // Our export has `import` for a reservation that came without a source.
-        (Some(source).filter(|source| !matches!(&**source, "" | "import" | super::SKIP)), id)
-    }
-
-    /// A number for a row without one, which is the same in a later version of the file. It outlasts an erasure, so its checksum of the
-    /// name is too short to identify anybody.
-    fn derived_id(&self, row: &Row) -> String {
-        let hash = |text: &str| codec::hash128(&[text.as_bytes()]);
-        let name = ["first_name", "name", "last_name"].map(|column| self.written(row, column)).concat();
-        let dates = ["check_in", "check_out", "last_night", "nights"].map(|column| {
-            let text = self.written(row, column);
-            let date = DateOrder::ALL.into_iter().find_map(|order| date_in(&text, order));
-            date.map_or(text, |date| date.to_string())
-        });
-        let stay = if name.is_empty() { row.1.join("|") } else { dates.join("|") };
-        format!("auto-{:08x}{:04x}", hash(&stay) as u32, hash(&vocabulary::plain(&name)) as u16)
-    }
-
     /// The meaning of rows that repeat a stay, unless it has to be asked for. Airbnb has one listing in a booking, and pays by the month.
     pub(super) fn repeated_rows(&self) -> Option<RepeatedRows> {
         let of_airbnb = (self.portal == Some("Airbnb")).then_some(RepeatedRows::Instalments);
@@ -219,107 +185,6 @@ impl Layout {
         LineError::new(self.sheet.line, column, words(self.locale, key, &[("value", value)]))
     }
 
-    fn take_choices(&mut self) {
-        let choices = Arc::clone(&self.choices);
-        let Choices { columns, values, defaults, .. } = &*choices;
-        let of_values = values.keys().map(|key| key.split_once(':').map_or(&**key, |(column, _)| column));
-        for name in columns.keys().chain(defaults.keys()).map(String::as_str).chain(of_values) {
-            if Column::named(name).is_none() {
-                self.errors.push(self.error("", "unknown-column", name));
-            }
-        }
-        for Column { name, .. } in COLUMNS {
-            if name.ends_with("reference") && defaults.contains_key(name) {
-                self.errors.push(self.error(name, "no-default", ""));
-            }
-            let Some(heading) = columns.get(name).filter(|heading| !heading.is_empty()) else { continue };
-            match self.sheet.position(heading) {
-                Some(position) => _ = self.positions.insert(name, position),
-                None => {
-                    self.errors.push(self.error(name, "unknown-heading", heading).asking(Question::Column));
-                }
-            }
-        }
-    }
-
-    fn find_columns(&mut self) {
-        let sheet = Arc::clone(&self.sheet);
-        let mut candidates = Vec::new();
-        // `Zimmer` is also a plural, and Booking.com has no room numbers.
-        let counts_rooms = vocabulary::exporter(&sheet.headings) == Some("Booking.com");
-        for (position, heading) in sheet.headings.iter().enumerate() {
-            for (column, rank) in vocabulary::columns(heading) {
-                let column =
-                    if counts_rooms && column == "room" && heading == "Zimmer" { "rooms" } else { column };
-                let cells = sheet.rows.iter().filter_map(|(_, values)| values.get(position));
-                // A single virtual card makes that column matter.
-                let count = if column == "payment_method" { usize::MAX } else { SAMPLES };
-                let samples: Vec<_> = cells.filter(|text| !text.is_empty()).take(count).collect();
-                let fits = heading == column
-                    || samples.iter().any(|text| self.deadline.has_passed() || can_be(column, text));
-                let is_required = Column::named(column).is_some_and(|column| column.is_required);
-                if !self.choices.columns.contains_key(column) && (fits || is_required || column == "children")
-                {
-                    candidates.push(((!fits, rank), position, column, is_required));
-                }
-            }
-        }
-        candidates.sort_unstable();
-        candidates.dedup();
-        for &(rank, position, column, is_required) in &candidates {
-            if self.positions.contains_key(column) || self.is_asked(column) || !self.is_free(position) {
-                continue;
-            }
-            let differs =
-                |other: usize| sheet.rows.iter().any(|(_, values)| values.get(other) != values.get(position));
-            let mut equals =
-                candidates.iter().filter(|other| is_required && (other.0, other.2) == (rank, column));
-            match equals.find(|other| self.is_free(other.1) && differs(other.1)) {
-                Some(other) => {
-                    let headings =
-                        [("one", &*sheet.headings[position]), ("other", &*sheet.headings[other.1])];
-                    let why = words(self.locale, "two-headings", &headings);
-                    self.errors.push(LineError::new(sheet.line, column, why).asking(Question::Column));
-                }
-                None => _ = self.positions.insert(column, position),
-            }
-        }
-        if self.positions.contains_key("total") && !self.choices.columns.contains_key("night_price") {
-            self.positions.remove("night_price");
-        }
-        if vocabulary::exporter(&sheet.headings) == Some("Airbnb") {
-            self.find_earnings_columns();
-        }
-        // A hotel with one room type needs no column for it, so the rows decide about that one. Numbers can be derived.
-        let is_needed = |name: &str| !matches!(name, "room_type" | "reference");
-        for column in COLUMNS.iter().filter(|column| column.is_required && is_needed(column.name)) {
-            let has = |name: &&str| self.positions.contains_key(name) || self.chosen(name, "").is_some();
-            if !has(&column.name) && !column.substitutes.iter().any(has) && !self.is_asked(column.name) {
-                self.errors.push(self.error(column.name, "missing-column", "").asking(Question::Column));
-            }
-        }
-    }
-
-    /// Airbnb's list of earnings has the kind of each row in place of a status. Its fee counts only if the price still includes it.
-    fn find_earnings_columns(&mut self) {
-        let means = |heading: &str, column: &str| vocabulary::meaning("earnings", heading) == Some(column);
-        let is_gross = self.heading("total").is_some_and(|heading| means(heading, "total"));
-        for column in ["status"].into_iter().chain(is_gross.then_some("commission")) {
-            let found = self.sheet.headings.iter().position(|heading| means(heading, column));
-            if let Some(position) = found.filter(|_| !self.choices.columns.contains_key(column)) {
-                self.positions.entry(column).or_insert(position);
-            }
-        }
-    }
-
-    fn is_free(&self, position: usize) -> bool {
-        !self.positions.values().any(|taken| *taken == position)
-    }
-
-    fn is_asked(&self, column: &str) -> bool {
-        self.errors.iter().any(|error| error.column == column)
-    }
-
     fn find_portal(&mut self) {
         let is_open = !self.is_own && self.heading("source").is_none();
         let agrees = |portal: &&str| {
@@ -328,35 +193,6 @@ impl Layout {
         self.portal = vocabulary::exporter(&self.sheet.headings).filter(|portal| is_open && agrees(portal));
         if let Some(name) = self.portal {
             self.notes.insert(words(self.locale, "note-portal", &[("name", name)]), Vec::new());
-        }
-    }
-
-    fn find_bookings(&mut self) {
-        let mut left_out = self.sheet.titles.clone();
-        let mut by_key = BTreeMap::new();
-        let mut by_id = BTreeMap::new();
-        let (sheet, deadline) = (Arc::clone(&self.sheet), self.deadline.clone());
-        for (at, row) in sheet.rows.iter().enumerate().take_while(|_| !deadline.has_passed()) {
-            if self.heading("check_in").is_some() && self.is_decoration(row) {
-                left_out.push(row.0);
-                continue;
-            }
-            let (source, id) = self.identity(row);
-            let next = self.bookings.len();
-            let index = match source {
-                _ if id.is_empty() => next,
-                Some(source) => *by_key.entry(booking_key(&source, &id)).or_insert(next),
-                // Only the first row of a booking needs its source.
-                None => by_id.get(&id).copied().unwrap_or(next),
-            };
-            by_id.insert(id, index);
-            match self.bookings.get_mut(index) {
-                Some(rows) => rows.push(at),
-                None => self.bookings.push(vec![at]),
-            }
-        }
-        if !left_out.is_empty() {
-            self.notes.insert(words(self.locale, "note-no-booking", &[]), left_out);
         }
     }
 

@@ -3,6 +3,8 @@
 mod booking;
 mod cells;
 mod gaps;
+mod headings;
+mod identity;
 mod layout;
 mod notation;
 mod pairs;
