@@ -55,7 +55,10 @@ fn both_orders_judge_a_pair_alike() {
 
         connect(&portal_first, Vec::new());
         let record = RecordReservations { hotel: hotel().id, reservations: vec![row.clone()] };
-        let outcome = portal_first.call(&staff(hotel().id), PreviewRecording { record }).unwrap().remove(0);
+        let outcome = portal_first
+            .call(&staff(hotel().id), PreviewRecording { record, numbers: Vec::new() })
+            .unwrap()
+            .remove(0);
         let found = match outcome.unwrap() {
             RecordOutcome::Created => [1, 0, 0],
             RecordOutcome::Resembles { is_certain: false, .. } => [0, 0, 1],

@@ -24,9 +24,9 @@ use crate::records::RESERVATIONS;
 
 /// The most reservations that are compared for one number or one day of arrival. A pair that is missed would be booked twice, so it is
 /// far above the arrivals of any day.
-const CANDIDATES_MAX: usize = 5_000;
+pub(super) const CANDIDATES_MAX: usize = 5_000;
 /// Shorter numbers can be equal by chance.
-const NUMBER_BYTES_MIN: usize = 4;
+pub(super) const NUMBER_BYTES_MIN: usize = 4;
 
 /// The evidence that two records are one booking, the strongest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -187,23 +187,31 @@ impl<'a> Profile<'a> {
         days.into_iter().map(move |day| hash(is_import, b"arrival", &day.0.to_be_bytes()))
     }
 
-    /// The words of its name without initials. A booking without a name is listed under its number.
+    /// A booking without a name is listed under its number.
     fn words(&self) -> Vec<String> {
-        if self.name == IMPORTED_NAME || self.numbers.contains(&plain_number(self.name)) {
-            return Vec::new();
-        }
-        let words = self.name.split(|letter: char| is_space(letter) || letter.is_ascii_punctuation());
-        // Müller, Mueller and Muller are one name.
-        let folded =
-            |word: String| word.replace("ae", "a").replace("oe", "o").replace("ue", "u").replace("aa", "a");
-        words.map(sort_key).filter(|word| word.len() > 1).map(folded).collect()
+        if self.numbers.contains(&plain_number(self.name)) { Vec::new() } else { name_words(self.name) }
     }
+}
+
+/// The words of a guest's name without initials.
+pub(super) fn name_words(name: &str) -> Vec<String> {
+    if name == IMPORTED_NAME {
+        return Vec::new();
+    }
+    let words = name.split(|letter: char| is_space(letter) || letter.is_ascii_punctuation());
+    // Müller, Mueller and Muller are one name.
+    let folded =
+        |word: String| word.replace("ae", "a").replace("oe", "o").replace("ue", "u").replace("aa", "a");
+    words.map(sort_key).filter(|word| word.len() > 1).map(folded).collect()
+}
+
+pub(super) fn is_within(one: &[String], other: &[String]) -> bool {
+    one.iter().all(|word| other.contains(word))
 }
 
 fn likeness(import: &Profile<'_>, portal: &Profile<'_>) -> Option<Likeness> {
     let [ours, theirs] = [import.words(), portal.words()];
     let is_named = !ours.is_empty() && !theirs.is_empty();
-    let is_within = |one: &[String], other: &[String]| one.iter().all(|word| other.contains(word));
     let is_same_name = is_named && is_within(&ours, &theirs) && is_within(&theirs, &ours);
     let is_similar_name =
         ours.last() == theirs.last() || is_within(&ours, &theirs) || is_within(&theirs, &ours);

@@ -4,6 +4,7 @@
 
 pub(crate) mod channel;
 mod details;
+mod doubles;
 pub(crate) mod entered;
 pub(crate) mod matching;
 pub(crate) mod provisional;
@@ -24,6 +25,7 @@ use group::View;
 use jiff::tz::TimeZone;
 use protocol::Principal;
 
+use self::doubles::{Search, Visit};
 use self::matching::{Likeness, Profile};
 use self::provisional::Arrived;
 use self::quote::Priced;
@@ -68,36 +70,60 @@ pub(crate) fn record_all(turn: &mut Turn<'_>, request: RecordReservations) -> Re
 fn preview(
     view: &View<'_>,
     caller: &Principal,
-    PreviewRecording { record: request, .. }: &PreviewRecording,
+    PreviewRecording { record: request, numbers }: &PreviewRecording,
 ) -> Result<Vec<Result<RecordOutcome, InvalidField>>, Refusal> {
     check(caller, request)?;
     let hotel = hotel::queries::hotel(view, request.hotel)?.hotel;
     let zone = zone::named(&hotel.time_zone);
     let today = zone::today(&zone, clock::now_in(view, hotel.id));
-    let outcome = |external: &ExternalReservation| {
+    let mut search = Search::new(view, hotel.id);
+    let outcome = |(nth, external): (usize, &ExternalReservation)| {
         quote::checked(external, &hotel, &zone, today)?;
-        let known = keys(hotel.id, &external.source)
-            .find_map(|key| view.get(&BY_EXTERNAL_ID, &key))
-            .or_else(|| Some(view.scan(&BY_NUMBER, &own_number(&external.source)?).next()?.0.1))
-            .and_then(|id| view.get(&RESERVATIONS, &id))
-            .filter(|known| known.hotel == hotel.id);
-        if let Some(known) = known {
-            return Ok(compare(&known, external));
-        }
-        let stored = |key| view.get(&RESERVATIONS, &view.get(&BY_EXTERNAL_ID, &key)?);
-        let stay = arrived(external).and_then(|arrived| arrived.find(&hotel, stored));
-        let similar =
-            Profile::of_row(external).and_then(|row| row.in_view(view, hotel.id).into_iter().next());
-        Ok(match similar {
-            Some((Likeness::Number, known)) => compare(&known, external),
-            _ if stay.is_some() => RecordOutcome::Completed,
-            Some((likeness, other)) => {
-                RecordOutcome::Resembles { reservation: other.id, is_certain: likeness == Likeness::Details }
-            }
-            None => RecordOutcome::Created,
-        })
+        let numbers = numbers.get(nth).map_or(&[][..], Vec::as_slice);
+        Ok(look_for(view, &hotel, &mut search, external, numbers).unwrap_or(RecordOutcome::Created))
     };
-    Ok(request.reservations.iter().map(outcome).collect())
+    Ok(request.reservations.iter().enumerate().map(outcome).collect())
+}
+
+/// What the hotel has of a reservation, by the strongest evidence.
+fn look_for(
+    view: &View<'_>,
+    hotel: &Hotel,
+    search: &mut Search<'_, '_>,
+    external: &ExternalReservation,
+    numbers: &[BookingNumber],
+) -> Option<RecordOutcome> {
+    let known = |known: &Reservation| {
+        let is_different = compare(known, external) == RecordOutcome::Differs;
+        Some(RecordOutcome::Known { reservation: known.id, is_different })
+    };
+    let (visit, (channel, id)) = (Visit::of_row(external)?, external.source.external_id()?);
+    let stored = |key| view.get(&RESERVATIONS, &view.get(&BY_EXTERNAL_ID, &key)?);
+    let renumbered = stored((hotel.id, booking_key(channel, &Source::renumbered(id, visit.check_in))));
+    let holder = renumbered.or_else(|| keys(hotel.id, &external.source).find_map(stored));
+    if let Some(holder) = holder.as_ref().filter(|holder| !visit.is_stranger_to(holder)) {
+        return known(holder);
+    }
+    let numbers = numbers.iter().map(|number| (number.0,)).chain(own_number(&external.source));
+    let own = numbers.filter_map(|number| view.scan(&BY_NUMBER, &number).next().map(|(key, ())| key.1));
+    if let Some(own) = own.filter_map(|id| view.get(&RESERVATIONS, &id)).find(|own| own.hotel == hotel.id) {
+        return known(&own);
+    }
+    let at_portal = Profile::of_row(external)?.in_view(view, hotel.id).into_iter().next();
+    let by_reference = search.by_reference(&visit, id);
+    if let (Some((Likeness::Number, found)), _) | (_, Some((true, found))) = (&at_portal, &by_reference) {
+        return known(found);
+    }
+    let is_certain = matches!(at_portal, Some((Likeness::Details, _)));
+    let resembles = at_portal.map(|(_, other)| other.id).or(by_reference.map(|(_, other)| other.id));
+    let resembles = resembles.or_else(|| search.by_guest(&visit));
+    if let Some(holder) = holder {
+        return Some(RecordOutcome::NumberTaken { by: holder.id, resembles });
+    }
+    match arrived(external).and_then(|arrived| arrived.find(hotel, stored)) {
+        Some(stay) => Some(RecordOutcome::Completes { reservation: stay.id }),
+        None => Some(RecordOutcome::Resembles { reservation: resembles?, is_certain }),
+    }
 }
 
 fn check(caller: &Principal, request: &RecordReservations) -> Result<(), Refusal> {

@@ -4,7 +4,7 @@ use domain::{CompanyId, Date, HotelId, RatePlanId, ReservationId, RoomTypeId, St
 use protocol::{Personal, Request, Route, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{FolioItem, Guest, InvalidField, Owner, Reservation};
+use super::{BookingNumber, FolioItem, Guest, InvalidField, Owner, Reservation};
 
 /// The most reservations in one [`RecordReservations`].
 pub const RECORDED_MAX: usize = 200;
@@ -45,6 +45,11 @@ impl Source {
     /// Whether its id has the [`Self::PROVISIONAL_PREFIX`].
     pub fn is_provisional(&self) -> bool {
         matches!(self, Self::Channel { id, .. } if id.starts_with(Self::PROVISIONAL_PREFIX))
+    }
+
+    /// The id of an import whose number is also another guest's, as when a running number restarts.
+    pub fn renumbered(id: &str, arrival: Date) -> String {
+        format!("{id}~{arrival}")
     }
 
     /// The source of a reservation that is made here.
@@ -194,6 +199,8 @@ pub struct GetChannelReservation {
 #[request(reply = Vec<Result<RecordOutcome, InvalidField>>, route = Route::Slot(self.record.hotel.slot()), access = crate::any_of!(IMPORTS_WRITE), heavy)]
 pub struct PreviewRecording {
     pub record: RecordReservations,
+    /// For each reservation, the booking numbers that its row has. It is the hotel's booking with one of them.
+    pub numbers: Vec<Vec<BookingNumber>>,
 }
 
 /// The result for one [`ExternalReservation`].
@@ -215,10 +222,24 @@ pub enum RecordOutcome {
     /// It matches a stay created from a closure. That stay gets its booking number, and any details that the
     /// front desk has not entered.
     Completed,
-    /// Only in a preview: a portal's booking with another number may be this one. `is_certain`: all their details agree. Recording
-    /// creates it all the same, so the caller decides.
+    /// Only in a preview: a booking with another number or source may be this one. `is_certain`: it is a portal's, and all their details
+    /// agree. Recording creates it all the same, so the caller decides.
     Resembles {
         reservation: ReservationId,
         is_certain: bool,
+    },
+    /// In a preview, in place of `Unchanged` and `Differs`. The preview searches further than recording, so the caller leaves it out.
+    Known {
+        reservation: ReservationId,
+        is_different: bool,
+    },
+    /// In a preview, in place of `Completed`.
+    Completes {
+        reservation: ReservationId,
+    },
+    /// Only in a preview: an import with another guest and other nights has its id, so it is new only as [`Source::renumbered`].
+    NumberTaken {
+        by: ReservationId,
+        resembles: Option<ReservationId>,
     },
 }
