@@ -138,7 +138,7 @@ async fn staff_decides_about_a_row_that_resembles_a_booking_of_a_portal() {
     }
     assert!(page.has("resembles booking"), "{}", page.body);
     let subject = format!("values:reference:71/{number}");
-    for (answer, text) in [("skip", "already come from a portal"), ("new", "Import 1 reservation")] {
+    for (answer, text) in [("skip", "already here under another number"), ("new", "Import 1 reservation")] {
         let preview = send(browser, path, &page, &[(subject.as_str(), answer)], "").await;
         assert!(preview.has(text), "{text}: {}", preview.body);
     }

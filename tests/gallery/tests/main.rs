@@ -35,6 +35,7 @@ mod guest_money;
 mod guests;
 mod housekeeping;
 mod import;
+mod import_doubles;
 mod import_layouts;
 mod inbox;
 mod invitations;

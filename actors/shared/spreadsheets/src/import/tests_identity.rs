@@ -1,0 +1,112 @@
+//! Which rows are one booking, and our own list.
+
+use super::fixtures::{described, imported, layout_of, sample, workbook};
+use super::*;
+
+fn bookings(file: &[u8]) -> Vec<String> {
+    let summary = imported(file, &Choices::default());
+    assert_eq!(summary.errors, []);
+    described(&summary)
+}
+
+/// The source and the number of each.
+fn numbers(rows: &str) -> Vec<String> {
+    let file = format!("Nr,Guest,Arrival,Nights,Category,Adults,Price,Status,Source\n{rows}");
+    bookings(file.as_bytes()).iter().map(|one| one.split(' ').next().unwrap().to_owned()).collect()
+}
+
+#[test]
+fn a_running_number_that_restarts_gives_separate_bookings_also_in_parts() {
+    let file = sample("running-number.csv");
+    let expected = [
+        ":1 Confirmed Ada Quill - paid 0; Double 2027-03-15+3 2[] 30000",
+        ":2 Confirmed Ben Rook - paid 0; Double 2027-03-20+2 2[] 20000",
+        ":1~2027-04-02 Confirmed Cy Lark - paid 0; Double 2027-04-02+2 2[] 21000",
+        ":2~2027-04-10 Confirmed Di Wren - paid 0; Double 2027-04-10+1 2[] 11000",
+    ];
+    assert_eq!(bookings(&file), expected);
+    let layout = layout_of(&file, &Choices::default()).unwrap();
+    let parts = layout.parts(1, 1_000);
+    let read = |rows: &Vec<_>| described(&imported(layout.sheet.part(rows).as_bytes(), &layout.settled()));
+    assert_eq!(
+        (parts.len(), parts.iter().flat_map(read).collect::<Vec<_>>()),
+        (4, expected.map(String::from).into())
+    );
+}
+
+#[test]
+fn rows_with_one_number_are_one_booking_if_their_guests_or_their_dates_agree() {
+    let first = "1,Jo Roe,2027-03-01,2,Double,2,200,ok,";
+    for (second, expected) in [
+        ("1,Al Poe,2027-03-02,2,Single,1,90,ok,", &[":1"][..]),
+        ("1,Al Poe,2027-03-03,2,Single,1,90,ok,", &[":1"]),
+        ("1,Al Poe,,2,Single,1,90,ok,", &[":1"]),
+        ("1,,2027-03-20,2,Single,1,90,ok,", &[":1"]),
+        ("1,\"ROE, Jo\",2027-03-20,2,Single,1,90,ok,", &[":1"]),
+        ("1,Al Roe,2027-03-05,2,Single,1,90,ok,", &[":1"]),
+        ("1,Al Roe,2027-04-05,2,Single,1,90,ok,", &[":1", ":1~2027-04-05"]),
+        ("1,Al Poe,2027-02-05,2,Single,1,90,ok,", &[":1~2027-03-01", ":1"]),
+        ("1,Al Poe,2027-04-05,2,Single,1,90,ok,Phone", &[":1", "Phone:1~2027-04-05"]),
+    ] {
+        assert_eq!(numbers(&format!("{first}\n{second}")), expected, "{second}");
+    }
+}
+
+#[test]
+fn the_bookings_of_one_arrival_are_in_one_part() {
+    let row = |nth: usize| format!("{nth},Jo Roe,2027-03-0{},1,Double,2,200,ok\n", 1 + nth % 3);
+    let file = "Nr,Guest,Arrival,Nights,Category,Adults,Price,Status\n".to_owned();
+    let sizes = |count: usize| {
+        let file = file.clone() + &(0..count).map(row).collect::<String>();
+        let layout = layout_of(file.as_bytes(), &Choices::default()).unwrap();
+        layout.parts(4, 400_000).iter().map(Vec::len).collect::<Vec<_>>()
+    };
+    assert_eq!(sizes(9), [6, 3]);
+    assert_eq!(sizes(3 * ROWS_MAX + 3), [ROWS_MAX, ROWS_MAX, ROWS_MAX, 3]);
+}
+
+#[test]
+fn our_list_has_its_booking_numbers_and_not_its_references() {
+    let all = bookings(&sample("own-list-en.csv"));
+    assert_eq!(all[2], "Front desk:CLMQ-YX7N Confirmed Ben Rook - paid 0; Double 2027-01-17+2 2[] 20000");
+    assert_eq!(all.len(), 4);
+}
+
+#[test]
+fn our_list_for_scripts_is_read_back_from_any_format() {
+    let text = crate::bookings::HEADINGS.join(",")
+        + "
+3K4L-G5QR,confirmed,Zoë Müller,,,,2027-02-05,2027-02-07,Double,Booking.com,4001,,,2027-01-05,EUR,1,4,200.00,50.00,162.40,2,\"4, 15\",
+2QFZ-T2BQ,confirmed,Jörg Weiß,,,,2027-02-05,2027-02-09,\"Double, Single\",front_desk,PO-7,,,2027-01-05,EUR,2,4,390.00,320.00,70.00,3,0,\
+Double | 2027-02-05 | 2027-02-08 | confirmed | 2 | 0 | 300.00 | 300.00 | Al Poe • Single | 2027-02-08 | 2027-02-09 | confirmed | 1 |  | 90.00 | 20.00 | Jörg Weiß";
+    let old = encoding_rs::WINDOWS_1252.encode(&text).0.into_owned();
+    for file in [text.clone().into_bytes(), old, workbook(&[("List", &text)])] {
+        assert_eq!(
+            bookings(&file),
+            [
+                "Booking.com:4001 Confirmed Zoë Müller - paid 5000; Double 2027-02-05+2 2[4, 15] 20000",
+                "front_desk:2QFZ-T2BQ Confirmed Jörg Weiß - paid 32000; Double 2027-02-05+3 2[0] 30000; Single 2027-02-08+1 1[] 9000",
+            ]
+        );
+    }
+}
+
+#[test]
+fn an_export_has_the_ages_of_children_and_its_rooms_stay_together() {
+    let stay = |name: &str, day: u8| {
+        serde_json::json!({"status": "expected", "room_type_name": "Double", "check_in": format!("2027-02-{day}"),
+            "check_out": format!("2027-02-{}", day + 1), "adults": 2, "children": [1, 15], "guest_name": name,
+            "total": {"amount": 20_000}})
+    };
+    let mut file = Vec::new();
+    let mut rows = crate::export::Rows::new(&mut file, domain::Currency::EUR).unwrap();
+    rows.add(&serde_json::json!({"reference": "7", "stays": [stay("Jo Roe", 10), stay("Al Poe", 20)]}))
+        .unwrap();
+    rows.finish().unwrap();
+    assert_eq!(
+        bookings(&file),
+        [
+            ":7 Confirmed Jo Roe - paid 0; Double 2027-02-10+1 2[1, 15] 20000; Double 2027-02-20+1 2[1, 15] 20000"
+        ]
+    );
+}
