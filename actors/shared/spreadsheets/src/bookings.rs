@@ -5,8 +5,9 @@ use std::time::Duration;
 
 use contracts::reservations::{
     BookingFilter, BookingNumber, GetBlock, GetManagedHotel, LISTED_MAX, ListCompanies,
-    ListHotelReservations, Refusal, Reservation,
+    ListHotelReservations, Refusal, Reservation, Status, Stay, StayStatus,
 };
+use domain::pricing::allocate;
 use domain::{BlockId, CompanyId, HotelId};
 use group::{Call, Client, Failure};
 use jiff::tz::TimeZone;
@@ -17,7 +18,7 @@ use crate::formula::harmless;
 use crate::minor_digits;
 use crate::report::source_name;
 
-const HEADINGS: [&str; 20] = [
+pub(crate) const HEADINGS: [&str; 23] = [
     "booking_number",
     "status",
     "name",
@@ -38,7 +39,15 @@ const HEADINGS: [&str; 20] = [
     "total",
     "paid",
     "balance",
+    "adults",
+    "child_ages",
+    "each_room",
 ];
+
+/// The values of a room in the column `each_room`, between bars.
+pub(crate) const OF_ROOM: [&str; 9] =
+    ["room_type", "check_in", "check_out", "status", "adults", "child_ages", "total", "paid", "name"];
+pub(crate) const ROOM_SEPARATOR: &str = " • ";
 
 /// The time for each page. The bookings of years take longer than a request may.
 const PAGE_TIMEOUT: Duration = Duration::from_secs(10);
@@ -116,5 +125,53 @@ fn row(dialect: Dialect, found: &Reservation, names: &Names, zone: &TimeZone) ->
     let digits = minor_digits(found.currency);
     let amounts =
         [found.total().amount, totals.paid, totals.balance].map(|amount| dialect.amount(amount, digits));
-    texts.iter().map(|text| harmless(text)).chain(amounts).collect()
+    let party = [
+        found.stays.iter().map(|stay| stay.adults).sum::<u32>().to_string(),
+        ages(found.stays.iter().flat_map(|stay| &stay.children)),
+        harmless(&each_room(dialect, found)),
+    ];
+    texts.iter().map(|text| harmless(text)).chain(amounts).chain(party).collect()
+}
+
+pub(crate) fn ages(children: impl IntoIterator<Item = impl ToString>) -> String {
+    children.into_iter().map(|age| age.to_string()).collect::<Vec<_>>().join(", ")
+}
+
+/// The rooms, if the other columns are not enough to book them again. As in an export, payments count for them in turn, up to their prices.
+fn each_room(dialect: Dialect, found: &Reservation) -> String {
+    let (is_no_show, mut unshared) = (found.status() == Status::NoShow, found.totals().paid);
+    let total = if is_no_show { found.booked_total() } else { found.total().amount };
+    if found.stays.len() == 1 && !is_no_show && (0..=total).contains(&unshared) {
+        return String::new();
+    }
+    let price = |stay: &Stay| -> i64 {
+        let nights = if is_no_show { &stay.nights[..] } else { stay.kept_nights() };
+        nights.iter().map(|night| night.price).sum()
+    };
+    let prices: Vec<_> = found.stays.iter().map(price).collect();
+    let digits = minor_digits(found.currency);
+    let rooms = found.stays.iter().zip(allocate(total, &prices, 1)).map(|(stay, total)| {
+        let (status, last_day) = match found.status_of(stay) {
+            StayStatus::Expected => (Status::Confirmed, found.last_day_of(stay)),
+            StayStatus::InHouse => (Status::CheckedIn, found.last_day_of(stay)),
+            StayStatus::Departed => (Status::CheckedOut, found.last_day_of(stay)),
+            StayStatus::Cancelled => (Status::Cancelled, found.last_day_of(stay)),
+            StayStatus::NoShow => (Status::NoShow, stay.check_out()),
+        };
+        let paid = unshared.min(total).max(0);
+        unshared -= paid;
+        let values = [
+            stay.room_name.clone(),
+            stay.check_in().to_string(),
+            last_day.to_string(),
+            dialect.word(status.as_str()),
+            stay.adults.to_string(),
+            ages(&stay.children),
+            dialect.amount(total, digits),
+            dialect.amount(paid, digits),
+            stay.guest_name.as_ref().unwrap_or(&found.booker.guest.name).clone(),
+        ];
+        values.map(|value| value.replace(['|', '•'], "/")).join(" | ")
+    });
+    rooms.collect::<Vec<_>>().join(ROOM_SEPARATOR)
 }

@@ -15,10 +15,10 @@ pub struct Column {
 }
 
 /// An export has so many of the first [`COLUMNS`].
-pub(crate) const EXPORTED: usize = 19;
+pub(crate) const EXPORTED: usize = 20;
 
 /// The columns that are read. Others are listed as unread.
-pub const COLUMNS: [Column; 34] = {
+pub const COLUMNS: [Column; 35] = {
     const fn required(name: &'static str, substitutes: &'static [&'static str]) -> Column {
         Column { name, is_required: true, substitutes }
     }
@@ -45,11 +45,11 @@ pub const COLUMNS: [Column; 34] = {
         optional("portal_collected"),
         optional("commission"),
         optional("payment_method"),
+        optional("child_ages"),
         optional("first_name"),
         optional("last_name"),
         optional("guests"),
         optional("infants"),
-        optional("child_ages"),
         optional("rooms"),
         optional("nights"),
         optional("last_night"),
@@ -60,6 +60,7 @@ pub const COLUMNS: [Column; 34] = {
         optional("booked_on"),
         optional("requests"),
         optional("portal_reference"),
+        optional("each_room"),
     ]
 };
 

@@ -5,6 +5,7 @@ use std::io::Write;
 use domain::Currency;
 use serde_json::Value;
 
+use crate::bookings::ages;
 use crate::columns::EXPORTED;
 use crate::formula::harmless;
 use crate::{COLUMNS, minor_digits};
@@ -62,6 +63,7 @@ impl<W: Write> Rows<W> {
                 "name" | "email" | "phone" | "country" => text(&record["guest"][column.name]),
                 "adults" => stay["adults"].to_string(),
                 "children" => list(&stay["children"]).len().to_string(),
+                "child_ages" => ages(list(&stay["children"])),
                 "total" => decimal(total(stay), digits),
                 "paid" => decimal(paid, digits),
                 "portal_collected" => decimal(collected, digits),
