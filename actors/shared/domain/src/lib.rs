@@ -42,6 +42,7 @@ pub mod text;
 mod time_of_day;
 pub mod tourist_tax;
 mod translation;
+pub mod written;
 
 pub use accounting::*;
 pub use colour::*;

@@ -39,6 +39,17 @@ fn a_rating_is_set_by_a_creation_or_an_import_and_is_exported() {
 }
 
 #[test]
+fn an_iban_can_have_any_kind_of_space() {
+    let mut line = good();
+    line["invoicing"] = json!({"iban": "DE89\u{a0}3704\u{202f}0044 0532 0130 00", "bic": "COBA\u{a0}DE FF"});
+    let invoicing = new(&line).invoicing;
+    assert_eq!(
+        (invoicing.iban.as_deref(), invoicing.bic.as_deref()),
+        (Some("DE89370400440532013000"), Some("COBADEFF"))
+    );
+}
+
+#[test]
 fn a_valid_line_is_a_hotel() {
     let hotel = new(&good());
     assert_eq!(hotel.room_types[0].rate_plans[0].meal_plan, None);

@@ -1,4 +1,6 @@
 form-missing = يرجى ملء هذا الحقل
+form-other-currency = يرجى إدخال المبلغ بعملة { $currency }
+form-two-amounts = يمكن قراءة هذا المبلغ بطريقتين. يرجى كتابته مثل { $example }
 form-check = يرجى مراجعة الحقول المحددة
 form-failed = تعذّر إتمام العملية
 form-conflict = قام شخص آخر بتغيير هذا في الأثناء

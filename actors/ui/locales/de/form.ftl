@@ -1,4 +1,6 @@
 form-missing = Bitte ausfüllen
+form-other-currency = Bitte den Betrag in { $currency } eingeben
+form-two-amounts = Das kann zweierlei bedeuten. Bitte den Betrag wie { $example } schreiben
 form-check = Bitte prüfen Sie die markierten Felder
 form-failed = Das hat nicht geklappt
 form-conflict = Jemand anderes hat dies inzwischen geändert

@@ -1,4 +1,6 @@
 form-missing = Please fill this in
+form-other-currency = Please enter the amount in { $currency }
+form-two-amounts = This could be two different amounts. Please write it like { $example }
 form-check = Please check the marked fields
 form-failed = That did not work
 form-conflict = Someone else has changed this meanwhile

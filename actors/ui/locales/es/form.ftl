@@ -1,4 +1,6 @@
 form-missing = Rellene este campo
+form-other-currency = Introduzca el importe en { $currency }
+form-two-amounts = Este importe puede leerse de dos maneras. Escríbalo como { $example }
 form-check = Revise los campos marcados
 form-failed = No se ha podido completar
 form-conflict = Otra persona lo ha cambiado mientras tanto

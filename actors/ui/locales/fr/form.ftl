@@ -1,4 +1,6 @@
 form-missing = Veuillez remplir ce champ
+form-other-currency = Veuillez saisir le montant en { $currency }
+form-two-amounts = Ce montant peut se lire de deux façons. Écrivez-le comme { $example }
 form-check = Vérifiez les champs signalés
 form-failed = Cela n’a pas fonctionné
 form-conflict = Quelqu’un d’autre a modifié ces données entre-temps

@@ -1,4 +1,6 @@
 form-missing = Compili questo campo
+form-other-currency = Inserisca l’importo in { $currency }
+form-two-amounts = Questo importo si può leggere in due modi. Lo scriva come { $example }
 form-check = Controlli i campi evidenziati
 form-failed = Operazione non riuscita
 form-conflict = Nel frattempo qualcun altro ha apportato una modifica

@@ -1,4 +1,6 @@
 form-missing = 入力してください
+form-other-currency = 金額は{ $currency }で入力してください
+form-two-amounts = この金額は2通りに読めます。{ $example }のように入力してください
 form-check = 印の付いた項目をご確認ください
 form-failed = 処理できませんでした
 form-conflict = 他の人がこの内容を変更しました

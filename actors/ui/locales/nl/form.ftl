@@ -1,4 +1,6 @@
 form-missing = Vul dit in
+form-other-currency = Voer het bedrag in { $currency } in
+form-two-amounts = Dit bedrag is op twee manieren te lezen. Schrijf het als { $example }
 form-check = Controleer de gemarkeerde velden
 form-failed = Dat is niet gelukt
 form-conflict = Iemand anders heeft dit intussen gewijzigd

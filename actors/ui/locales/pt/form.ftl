@@ -1,4 +1,6 @@
 form-missing = Preencha este campo
+form-other-currency = Informe o valor em { $currency }
+form-two-amounts = Este valor pode ser lido de duas formas. Escreva-o como { $example }
 form-check = Verifique os campos assinalados
 form-failed = Não foi possível concluir
 form-conflict = Outra pessoa alterou estes dados entretanto

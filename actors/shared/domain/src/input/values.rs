@@ -3,6 +3,7 @@
 use input::{Code, Faults, Input, Int, Money, Shape, Text, TextKind, Value, integer, text_form};
 use protocol::Timestamp;
 
+use crate::text::is_space;
 use crate::{Colour, Currency, Date, Percent, TimeOfDay, email, phone};
 
 /// The greatest amount of an input, in minor units.
@@ -90,9 +91,9 @@ strings! {
         |text| made_of(text, 1..=16, "./_-").filter(|text| text.is_ascii());
     /// Read in capitals, without spaces.
     Iban: Shape::line(15, 42), Code::new("not-an-iban"),
-        |text| Some(text.replace(' ', "").to_ascii_uppercase()).filter(|text| crate::is_iban(text));
+        |text| Some(text.replace(is_space, "").to_ascii_uppercase()).filter(|text| crate::is_iban(text));
     Bic: Shape::line(8, 11), Code::new("not-a-bic"), |text| {
-        made_of(&text.replace(' ', "").to_ascii_uppercase(), 8..=11, "")
+        made_of(&text.replace(is_space, "").to_ascii_uppercase(), 8..=11, "")
             .filter(|text| text.is_ascii() && matches!(text.len(), 8 | 11))
     };
 }
@@ -101,7 +102,7 @@ strings! {
 fn tax_number(text: &str) -> Option<String> {
     let digits_min = if text.starts_with("RO") { 2 } else { 5 };
     let digits = text.chars().filter(|letter| letter.is_numeric()).count();
-    made_of(text, 0..=30, " -./").filter(|_| digits >= digits_min)
+    made_of(&text.replace(is_space, " "), 0..=30, " -./").filter(|_| digits >= digits_min)
 }
 
 text_form!(

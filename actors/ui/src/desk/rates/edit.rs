@@ -258,10 +258,7 @@ impl Edit {
 
 /// Reads `120`, `+10`, `-15%` or [`STANDARD`].
 fn read_price(context: &PageContext, desk: &Desk, text: &str) -> Option<Price> {
-    let amount = |text: &str| {
-        let typed = parse_amount(context.locale, text.trim(), format::minor_digits(desk.hotel.currency))?;
-        (typed.at_least == typed.at_most).then_some(typed.at_most)
-    };
+    let amount = |text: &str| parse_amount(context.locale, text, Some(desk.hotel.currency)).ok()?.exact();
     let Some(size) = text.strip_prefix(['+', '-', '−']) else {
         return if text.eq_ignore_ascii_case(STANDARD) {
             Some(Price::Standard)
@@ -269,9 +266,7 @@ fn read_price(context: &PageContext, desk: &Desk, text: &str) -> Option<Price> {
             amount(text).map(Price::Amount)
         };
     };
-    let percent = size
-        .strip_suffix('%')
-        .map(|percent| Percent::from_f64(percent.trim().replace(',', ".").parse().ok()?));
+    let percent = size.ends_with('%').then(|| Percent::from_f64(domain::written::decimal(size)?));
     Some(Price::By(match (percent, text.starts_with('+')) {
         (Some(percent), true) => PriceChange::PercentMore(percent?),
         (Some(percent), false) => PriceChange::PercentOff(percent?),

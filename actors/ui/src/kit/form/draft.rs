@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use domain::Currency;
+use domain::written::{self, Amount};
 use input::{Member, Presence, Shape, TextKind, Unit};
 use serde_json::{Map, Value};
 
@@ -157,15 +158,6 @@ pub(super) fn json_of_members(members: &[&Member], draft: &Value, units: Units) 
 
 pub(super) fn json(shape: &Shape, draft: &Value, units: Units) -> Value {
     let text = draft.as_str().unwrap_or_default();
-    let plain = text.replace('−', "-");
-    let decimal = || {
-        plain
-            .trim_end_matches(['%', ' '])
-            .replace(',', ".")
-            .parse()
-            .ok()
-            .filter(|number: &f64| number.is_finite())
-    };
     let number = match shape {
         Shape::Record { members, .. } => return json_of_members(&editable(members), draft, units).into(),
         Shape::List { item, .. } => {
@@ -173,24 +165,28 @@ pub(super) fn json(shape: &Shape, draft: &Value, units: Units) -> Value {
         }
         Shape::Flag => return (!matches!(text, "" | "false")).into(),
         _ if text.is_empty() => return Value::Null,
-        Shape::Decimal { .. } => return decimal().map_or_else(|| text.into(), Value::from),
-        Shape::Integer { unit: Unit::Count, .. } => plain.parse().ok(),
+        Shape::Decimal { .. } => return written::decimal(text).map_or_else(|| text.into(), Value::from),
+        Shape::Integer { unit: Unit::Count, .. } => written::whole(text),
         Shape::Integer { unit: Unit::Thousandths, .. } => {
-            decimal().map(|percent| (percent * 10.0).round() as i64)
+            written::decimal(text).map(|percent| (percent * 10.0).round() as i64)
         }
-        Shape::Integer { unit: Unit::Hours, .. } => match plain.strip_suffix(HOURS) {
-            Some(hours) => hours.parse().ok(),
-            None => plain.parse().ok().and_then(|days: i64| days.checked_mul(24)),
+        Shape::Integer { unit: Unit::Hours, .. } => match text.strip_suffix(HOURS) {
+            Some(hours) => written::whole(hours),
+            None => written::whole(text).and_then(|days| days.checked_mul(24)),
         },
         Shape::Integer { unit: Unit::Money, .. } => {
-            let (sign, size) =
-                plain.strip_prefix('-').map_or((1, plain.trim_start_matches('+')), |size| (-1, size));
-            let amount = format::parse_amount(units.locale, size, format::minor_digits(units.currency));
-            amount.filter(|amount| amount.at_least == amount.at_most).map(|amount| sign * amount.at_most)
+            let (sign, size) = signed(text);
+            let amount = format::parse_amount(units.locale, size, Some(units.currency));
+            amount.ok().and_then(Amount::exact).map(|amount| sign * amount)
         }
         Shape::Text { .. } | Shape::Choice { .. } | Shape::Map(_) | Shape::Any => None,
     };
     number.map_or_else(|| text.into(), Value::from)
+}
+
+/// The sign of a typed amount, and the rest of it.
+pub(super) fn signed(text: &str) -> (i64, &str) {
+    text.strip_prefix(['-', '−']).map_or((1, text.trim_start_matches('+')), |size| (-1, size))
 }
 
 pub(super) fn editable(members: &'static [Member]) -> Vec<&'static Member> {

@@ -6,7 +6,7 @@ use domain::input::Amenity;
 use input::{Input, Int, List, Text};
 use serde::Serialize;
 
-use crate::kit::format::{self, Bounds, parse_amount};
+use crate::kit::format::{self, parse_amount};
 use crate::kit::{Locale, parameter, text};
 
 #[derive(Input, Serialize)]
@@ -39,14 +39,14 @@ impl Filters {
         let digits = self.currency.map_or(2, format::minor_digits);
         let parse = |text: &str| match text {
             "" => Ok(None),
-            text => parse_amount(locale, text, digits).map(Some).ok_or_else(|| {
+            text => parse_amount(locale, text, self.currency).map(Some).map_err(|_| {
                 let example = format::amount_example(locale, digits);
                 text!(locale, "results-price-wrong", example = example)
             }),
         };
         let min = parse(&self.min_price)?;
         let max = parse(&self.max_price)?;
-        Ok((min.map(|Bounds { at_least, .. }| at_least), max.map(|Bounds { at_most, .. }| at_most)))
+        Ok((min.map(|min| min.ceiling), max.map(|max| max.floor)))
     }
 
     /// The number of active filters.
