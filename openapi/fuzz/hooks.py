@@ -140,15 +140,21 @@ def oauth_must_accept(name: str, request: Any) -> bool:
     return "token" in form
 
 
+def lacks_given_name(body: Any) -> bool:
+    """Whether a registration has a person with one name."""
+    people = body.get("people") if isinstance(body, dict) else None
+    return isinstance(people, list) and any(isinstance(one, dict) and "given_name" not in one for one in people)
+
+
 @schemathesis.hook
 def filter_failure(_context: Any, failure: Any, case: Any, response: Any) -> bool:
     """Drops reports of invalid data that was accepted, where it was not, or is valid.
 
     Any error counts as a refusal. `null` for an optional member means the same as an absent one. Imports report
-    each invalid item in a successful response.
+    each invalid item in a successful response. A `given_name` is required only because responses share its schema.
     """
     if type(failure).__name__ != "AcceptedNegativeData":
         return True
-    if oauth_must_accept(name_of(case), response.request):
+    if oauth_must_accept(name_of(case), response.request) or lacks_given_name(case.body):
         return False
     return response.status_code < 400 and not has_null(case.body) and not case.operation.path.endswith("/import")

@@ -339,4 +339,14 @@ async fn rest_names_the_format_of_a_country_and_lists_the_register_as_a_table() 
         table.contains(",'=1+1,Aoife,") && table.contains("Sean,1979-01-02,IE,1 Quay St,,Galway"),
         "{table}"
     );
+
+    // A person can have one name.
+    let mut expected = form("IE");
+    expected["people"][1]["given_name"] = json!("");
+    let mut without = expected.clone();
+    without["people"][1].as_object_mut().unwrap().remove("given_name");
+    for sent in [&without, &expected] {
+        assert_eq!(api.send(&admin, "PUT", &path, Some(sent.to_string()), &[]).await.json, expected);
+    }
+    assert_eq!(RegisteredPerson { given_name: String::new(), ..ann() }.name(), "Nowak");
 }

@@ -142,9 +142,10 @@ impl<T: Input + Send + Sync, const USE: u8> ParseFromJSON for Schema<T, USE> {
 /// Whether responses have other members than requests, so that each needs a schema of its own.
 fn differs(shape: &Shape) -> bool {
     match shape {
-        Shape::Record { members, .. } => {
-            members.iter().any(|member| member.is_read_only || member.is_shown || differs(&member.shape))
-        }
+        Shape::Record { members, .. } => members.iter().any(|member| {
+            let is_sparse = matches!(member.presence, Presence::Optional(_));
+            member.is_read_only || (member.is_shown && is_sparse) || differs(&member.shape)
+        }),
         Shape::List { item, .. } => differs(item),
         _ => false,
     }
@@ -245,7 +246,7 @@ fn record(doc: &'static str, members: &[Member], usage: u8, registry: &mut Regis
             // The stored hotel also has the room types and rate plans that are off sale.
             (MetaSchemaRef::Inline(list), _, READ | FLAT) => (list.min_items, list.max_items) = (None, None),
             (MetaSchemaRef::Inline(_), Presence::Default(value), CREATE)
-                if !member.is_kept && !is_clearable =>
+                if !member.is_kept && !is_clearable && !member.is_shown =>
             {
                 about.default = Some(value.clone());
             }
@@ -256,7 +257,8 @@ fn record(doc: &'static str, members: &[Member], usage: u8, registry: &mut Regis
         }
         let is_required = match member.presence {
             Presence::Required => usage != UPDATE,
-            Presence::Default(_) => is_response,
+            // Requests can share the schema of responses, whose readers rely on a member that is shown.
+            Presence::Default(_) => is_response || member.is_shown,
             Presence::Optional(_) => is_response && member.is_shown,
         };
         record.required.extend(is_required.then_some(member.name));

@@ -160,8 +160,9 @@ pub(crate) fn home_of(turn: &Turn<'_>, reservation: &Reservation, payer: Payer) 
     let stay = reservation.stays.iter().find(|stay| payer.stay().is_none_or(|own| own == stay.number))?;
     let registration = turn.get(&REGISTER, &key(reservation, stay))?.registration;
     let name = lower_case(reservation.name_of_payer(payer));
-    let index = registration.people.iter().position(|one| {
-        [&one.given_name, &one.family_name].iter().all(|part| name.contains(&lower_case(part)))
+    let index = registration.people.iter().position(|one| match one.given_name.is_empty() {
+        true => name == lower_case(&one.family_name),
+        false => [&one.given_name, &one.family_name].iter().all(|part| name.contains(&lower_case(part))),
     })?;
     registration.home_of(index).cloned()
 }

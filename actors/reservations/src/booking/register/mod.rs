@@ -79,7 +79,9 @@ pub(in crate::booking) fn check(
         return Err(InvalidField::RegisteredGuests { max });
     }
     for person in &registration.people {
-        field.check(&person.given_name, 120)?;
+        if !person.given_name.is_empty() {
+            field.check(&person.given_name, 120)?;
+        }
         field.check(&person.family_name, 120)?;
         if !person.can_be_born_by(today) {
             return Err(InvalidField::BirthDate);

@@ -32,8 +32,8 @@ pub struct Registration {
 // Personal data is never logged.
 #[debug("RegisteredPerson")]
 pub struct RegisteredPerson {
-    /// All given names.
-    #[input(Text<1, 120>)]
+    /// All given names. Empty for a person with one name, which is the `family_name`.
+    #[input(Text<0, 120>, default, shown)]
     pub given_name: String,
     /// All family names, or the first if there is a `second_family_name`.
     #[input(Text<1, 120>)]

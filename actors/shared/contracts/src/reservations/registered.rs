@@ -10,8 +10,9 @@ use super::{RegisteredPerson, Registration};
 impl RegisteredPerson {
     /// The given and the family names.
     pub fn name(&self) -> String {
-        let second = self.second_family_name.as_ref().map(|name| format!(" {name}")).unwrap_or_default();
-        format!("{} {}{second}", self.given_name, self.family_name)
+        let second = self.second_family_name.as_deref().unwrap_or_default();
+        let parts = [self.given_name.as_str(), self.family_name.as_str(), second];
+        parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ")
     }
 
     /// The id by which requests for personal data name the person. It is derived, so that nothing but the register is stored.
