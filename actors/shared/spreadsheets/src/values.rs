@@ -1,8 +1,13 @@
 //! Dates, amounts and other values as other programs write them.
 
+use contracts::reservations::CHILD_AGE_MAX;
+use domain::written;
+pub use domain::written::DecimalMark;
+pub(crate) use domain::written::{Unread, is_unit, number};
 use domain::{Currency, Date, Hotel, RoomType};
+use jiff::tz::TimeZone;
 
-use crate::{minor_digits, vocabulary};
+use crate::vocabulary;
 
 /// The age of a child of whom a file has only the number.
 pub(crate) const CHILD_AGE: u8 = 8;
@@ -35,60 +40,6 @@ impl std::str::FromStr for DateOrder {
     }
 }
 
-/// The sign before the decimals, which decides the meaning of `1,200`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, input::Input)]
-pub enum DecimalMark {
-    Point,
-    Comma,
-}
-
-impl DecimalMark {
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Point => "point",
-            Self::Comma => "comma",
-        }
-    }
-
-    /// The digits before and after the mark, if the number can be read with it.
-    pub(crate) fn split(self, number: &str) -> Option<(String, &str)> {
-        let (mark, separator) = if self == Self::Point { ('.', ',') } else { (',', '.') };
-        let (whole, decimals) = number.split_once(mark).unwrap_or((number, ""));
-        let groups: Vec<_> = whole
-            .split(|sign: char| sign == separator || "'’".contains(sign) || sign.is_whitespace())
-            .collect();
-        let is_grouped = match groups[..] {
-            // India has groups of two, but for the last.
-            [first, ref middle @ .., last] => {
-                (1..=3).contains(&first.len())
-                    && !first.starts_with('0')
-                    && middle.iter().all(|group| matches!(group.len(), 2 | 3))
-                    && last.len() == 3
-            }
-            _ => !whole.is_empty(),
-        };
-        let whole = groups.concat();
-        let are_digits = whole.bytes().chain(decimals.bytes()).all(|byte| byte.is_ascii_digit());
-        (is_grouped && are_digits).then_some((whole, decimals))
-    }
-}
-
-impl std::str::FromStr for DecimalMark {
-    type Err = &'static str;
-
-    fn from_str(text: &str) -> Result<Self, Self::Err> {
-        Self::ALL.into_iter().find(|mark| mark.name() == text).ok_or("expected point or comma")
-    }
-}
-
-/// Why a text has no value.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Unread {
-    Invalid,
-    Ambiguous,
-    OtherCurrency,
-}
-
 /// Without an order, the day comes first between full stops. A time and a weekday are ignored.
 pub(crate) fn date(text: &str, order: Option<DateOrder>) -> Result<Date, Unread> {
     let is_dotted = text.split('.').nth(1).is_some_and(|month| month.trim().parse::<u8>().is_ok());
@@ -100,6 +51,37 @@ pub(crate) fn date(text: &str, order: Option<DateOrder>) -> Result<Date, Unread>
         [Some(one), Some(other)] if one == other => Ok(one),
         _ => Err(Unread::Ambiguous),
     }
+}
+
+/// The [date] at the hotel. It is another if the text is an instant, such as `2027-03-04T23:00Z`.
+pub(crate) fn local_date(text: &str, order: Option<DateOrder>, zone: &TimeZone) -> Result<Date, Unread> {
+    let day = date(text, order)?;
+    Ok(instant(text, day).map_or(day, |instant| zone.to_datetime(instant).date().into()))
+}
+
+/// `None` without an offset, and at midnight: that is how programs write a plain date.
+fn instant(text: &str, day: Date) -> Option<jiff::Timestamp> {
+    let is_digit = |letter: char| letter.is_ascii_digit();
+    let text = text.to_ascii_uppercase();
+    let (before, after) = text.split_once(':')?;
+    let before_hour = before.trim_end_matches(is_digit);
+    let hour: u8 = before[before_hour.len()..].parse().ok()?;
+    let (minutes, rest) = after.split_at(after.find(|letter| !is_digit(letter) && !":.".contains(letter))?);
+    let rest = rest.split(['(', '[']).next()?.replace(char::is_whitespace, "");
+    let (hour, zone) = match rest.split_at_checked(2) {
+        Some(("AM", zone)) => (hour % 12, zone),
+        Some(("PM", zone)) => (hour % 12 + 12, zone),
+        _ => (hour, rest.as_str()),
+    };
+    let offset = match zone.trim_start_matches("UTC").trim_start_matches("GMT") {
+        "" if !zone.is_empty() => "Z".to_owned(),
+        short if short.len() == 2 => short.replace('+', "+0").replace('-', "-0"),
+        offset => offset.to_owned(),
+    };
+    // `15:00-18:00` is the time for arrivals.
+    let is_span = zone.starts_with('-') && !minutes.contains(':') && !before_hour.ends_with('T');
+    let is_midnight = hour == 0 && minutes.trim_matches(['0', ':', '.']).is_empty();
+    format!("{day}T{hour:02}:{minutes}{offset}").parse().ok().filter(|_| !is_span && !is_midnight)
 }
 
 pub(crate) fn is_date(text: &str) -> bool {
@@ -134,74 +116,73 @@ pub(crate) fn date_in(text: &str, order: DateOrder) -> Option<Date> {
     (1970..2200).contains(&year).then(|| date.into())
 }
 
-/// The number in an amount, and the texts before and after it.
-pub(crate) fn number(text: &str) -> Option<(&str, [&str; 2])> {
-    let text = text.trim();
-    let is_digit = |letter: char| letter.is_ascii_digit();
-    let start = text.find(is_digit)?;
-    let end = text.rfind(is_digit)? + 1;
-    let after = text[end..].trim_start_matches(",-").trim_start_matches(".-");
-    Some((&text[start..end], [text[..start].trim(), after.trim()]))
-}
-
 /// In minor units. `mark` only decides where both marks are possible.
 pub(crate) fn amount(text: &str, currency: Currency, mark: Option<DecimalMark>) -> Result<i64, Unread> {
-    let (number, units) = number(text).ok_or(Unread::Invalid)?;
-    if units.iter().any(|unit| unit.contains(['-', '−', '–', '(', '%']) || matches!(*unit, "." | ",")) {
-        return Err(Unread::Invalid);
-    }
-    if !units.iter().all(|unit| is_unit(unit, currency)) {
-        return Err(Unread::OtherCurrency);
-    }
-    let digits = minor_digits(currency) as usize;
-    let (whole, decimals) = match (DecimalMark::ALL.map(|mark| mark.split(number)), mark) {
-        ([None, None], _) => return Err(Unread::Invalid),
-        ([Some(only), None] | [None, Some(only)], _)
-        | ([Some(only), _], Some(DecimalMark::Point))
-        | ([_, Some(only)], Some(DecimalMark::Comma)) => only,
-        ([Some(one), Some(other)], None) if one == other => one,
-        // Yen have no decimals, and dinars have three.
-        (both, None) => both
-            .into_iter()
-            .flatten()
-            .find(|(_, decimals)| decimals.len() == digits)
-            .ok_or(Unread::Ambiguous)?,
-    };
-    // Portals and formulas calculate with more decimals than money has.
-    let (kept, rest) = decimals.split_at(digits.min(decimals.len()));
-    if decimals.len() < 3 && rest.bytes().any(|digit| digit != b'0') {
-        return Err(Unread::Invalid);
-    }
-    let minor = format!("{whole}{kept:0<digits$}").parse::<i64>().ok();
-    minor.and_then(|minor| minor.checked_add((rest >= "5").into())).ok_or(Unread::Invalid)
+    written::amount(text, Some(currency), mark)?.rounded.ok_or(Unread::Invalid)
 }
 
-/// Whether a text is empty, or a code, name or sign of the currency.
-pub(crate) fn is_unit(text: &str, currency: Currency) -> bool {
-    let plain = |text: &str| language::folded(text).replace(['.', ' '], "");
-    let text = plain(text);
-    let code = plain(currency.code());
-    if text.is_empty() || text == code {
-        return true;
+/// An [amount] under a heading, with the [remarks](vocabulary::remarks) of both: `150 p.P.`, `Price (per night)`.
+pub(crate) fn remarked_amount(
+    text: &str,
+    heading: &str,
+    currency: Currency,
+    mark: Option<DecimalMark>,
+) -> Result<(i64, Vec<&'static str>), Unread> {
+    let (bare, after) = text.split_at(text.trim_end_matches(|letter: char| !letter.is_ascii_digit()).len());
+    let (text, said) = match vocabulary::rate(after) {
+        Some((rest, _)) if rest.is_empty() => (bare, format!("{heading} {after}")),
+        _ => (text, heading.to_owned()),
+    };
+    let remarks = vocabulary::remarks(&said).1;
+    // In a heading, these are words and not the lek, the ringgit or the rand.
+    let is_word = |word: &str| ["all", "rm", "r"].iter().any(|known| word.eq_ignore_ascii_case(known));
+    let is_other = |word: &str| written::is_any_unit(word) && !is_unit(word, currency) && !is_word(word);
+    let mut words = said.split(|letter: char| letter.is_whitespace() || "()[]/_,:-".contains(letter));
+    if words.any(is_other) || remarks.contains(&"cents") {
+        return Err(Unread::OtherCurrency);
     }
-    let Some(known) = iso_currency::Currency::from_code(currency.code()) else { return false };
-    let sign = plain(&known.symbol().symbol);
-    match text.strip_suffix('$') {
-        Some(country) if sign.contains('$') => code.starts_with(country) || text == sign,
-        _ => {
-            text == sign
-                || text == plain(known.name())
-                || matches!((&*code, &*text), ("chf", "fr") | ("jpy", "円"))
-        }
-    }
+    Ok((amount(text, currency, mark)?, remarks))
 }
 
 /// A whole number, which some programs write as `2.0` or `2 adults`.
 pub(crate) fn count(text: &str) -> Option<u32> {
     let (number, ["", noun]) = number(text)? else { return None };
-    let (whole, decimals) = number.split_once(['.', ',']).unwrap_or((number, ""));
     let is_noun = noun.is_empty() || !vocabulary::columns(noun).is_empty();
-    whole.parse::<u16>().ok().filter(|_| is_noun && matches!(decimals, "" | "0" | "00")).map(u32::from)
+    u16::try_from(written::whole(number)?).ok().filter(|_| is_noun).map(u32::from)
+}
+
+/// The ages in `1, 15`, `1 and 15`, `15.0` or `18 months`. The number of children decides whether `1,5` is one age or two.
+pub(crate) fn ages(text: &str, children: Option<usize>) -> Option<Vec<u8>> {
+    let readings = [&['.'][..], &[], &['.', ',']].map(|marks| ages_with(text, marks));
+    let fitting = readings.iter().flatten().find(|ages| Some(ages.len()) == children);
+    fitting.or(readings[0].as_ref()).cloned()
+}
+
+/// `marks` stand before a fraction of a year.
+fn ages_with(text: &str, marks: &[char]) -> Option<Vec<u8>> {
+    let is_digit = |letter: char| letter.is_ascii_digit();
+    let units = |words: &str| -> Option<Vec<_>> {
+        vocabulary::split(words).iter().map(|word| vocabulary::meaning("age", word)).collect()
+    };
+    let (before, mut rest) = text.split_at(text.find(is_digit)?);
+    let mut is_below = units(before).map(|_| before.contains('<'))?;
+    let (mut ages, mut follows_years) = (Vec::new(), false);
+    while !rest.is_empty() {
+        let after = rest.trim_start_matches(is_digit);
+        let number: u8 = rest[..rest.len() - after.len()].parse().ok()?;
+        let after = after.strip_prefix(marks).map_or(after, |fraction| fraction.trim_start_matches(is_digit));
+        let (words, next) = after.split_at(after.find(is_digit).unwrap_or(after.len()));
+        let units = units(words)?;
+        let age = match units.contains(&"months") {
+            // `2 years, 6 months` can be one child or two.
+            true if follows_years => return None,
+            true => number / 12,
+            false => number.saturating_sub(is_below.into()),
+        };
+        ages.push(Some(age).filter(|age| *age <= CHILD_AGE_MAX)?);
+        (rest, follows_years, is_below) = (next, units.contains(&"years"), words.contains('<'));
+    }
+    Some(ages)
 }
 
 /// Whether a value speaks for a column. Under `Check-in` there can be times, under `Rooms` names, and under `State` Texas.
@@ -214,6 +195,19 @@ pub(crate) fn can_be(column: &str, text: &str) -> bool {
         "payment_method" => vocabulary::meaning("payment", text).is_some(),
         "status" => vocabulary::status(text).is_some(),
         _ => true,
+    }
+}
+
+/// The name of a guest from the columns `first_name`, `name` and `last_name`.
+pub(crate) fn full_name(parts: [Option<String>; 3]) -> Option<String> {
+    match parts {
+        [Some(first), _, Some(last)] => Some(format!("{first} {last}")),
+        // Beside one part of the name, `Name` is often the other.
+        [Some(first), Some(last), None] if !last.split([' ', ',']).any(|part| part == first) => {
+            Some(format!("{first} {last}"))
+        }
+        [None, Some(first), Some(last)] if !first.contains(&last) => Some(format!("{first} {last}")),
+        [first, name, last] => name.or(last).or(first),
     }
 }
 
@@ -245,36 +239,60 @@ mod tests {
     use super::*;
 
     #[test]
-    fn amounts_that_could_mean_two_things_are_refused() {
-        for (text, code, expected) in [
-            ("240.50", "EUR", Ok(24_050)),
-            ("240,5 EUR", "EUR", Ok(24_050)),
-            ("240,- €", "EUR", Ok(24_000)),
-            ("€1,596.88", "EUR", Ok(159_688)),
-            ("1\u{202f}596,88\u{a0}€", "EUR", Ok(159_688)),
-            ("Fr. 1'596.85", "CHF", Ok(159_685)),
-            ("₹1,23,456", "INR", Ok(12_345_600)),
-            ("US$90", "USD", Ok(9_000)),
-            ("36.0750", "EUR", Ok(3_608)),
-            ("12000.00", "JPY", Ok(12_000)),
-            ("¥12,000", "JPY", Ok(12_000)),
-            ("1.250", "KWD", Ok(1_250)),
-            ("1.240,50", "EUR", Ok(124_050)),
-            ("1,200", "EUR", Err(Ambiguous)),
-            ("£90", "EUR", Err(OtherCurrency)),
-            ("CA$90", "USD", Err(OtherCurrency)),
-            ("1.24,50", "EUR", Err(Invalid)),
-            ("-5", "EUR", Err(Invalid)),
-            ("(5.00)", "EUR", Err(Invalid)),
-            ("0.5", "JPY", Err(Invalid)),
-            ("99999999999999999999", "EUR", Err(Invalid)),
+    fn an_amount_has_the_currency_and_the_remarks_of_its_heading() {
+        for (text, heading, expected) in [
+            ("150", "Total (EUR)", Ok(vec![])),
+            ("150", "Room total (all nights)", Ok(vec![])),
+            ("150", "Preis (p.P.)", Ok(vec!["per_person"])),
+            ("150,- € p. P.", "Preis", Ok(vec!["per_person"])),
+            ("€150/night", "Price", Ok(vec!["per_night"])),
+            ("150", "Prix par personne et par nuit", Ok(vec!["per_person", "per_night"])),
+            ("150 pppn", "Price", Ok(vec!["per_person", "per_night"])),
+            ("150", "Total (excl. VAT)", Ok(vec!["net"])),
+            ("150", "total usd", Err(OtherCurrency)),
+            ("150", "Total £", Err(OtherCurrency)),
+            ("150 $ pp", "Total", Err(OtherCurrency)),
+            ("150", "total_cents", Err(OtherCurrency)),
+            ("150 per week", "Total", Err(Invalid)),
+            ("15%", "Total", Err(Invalid)),
         ] {
-            assert_eq!(amount(text, code.parse().unwrap(), None), expected, "{text}");
+            let expected = expected.map(|remarks| (15_000, remarks));
+            assert_eq!(remarked_amount(text, heading, Currency::EUR, None), expected, "{text} {heading}");
         }
-        assert_eq!(
-            DecimalMark::ALL.map(|mark| amount("1,200", Currency::EUR, Some(mark))),
-            [Ok(120_000), Ok(120)]
-        );
+    }
+
+    #[test]
+    fn an_instant_is_read_in_the_zone_of_the_hotel() {
+        for (text, zone) in [
+            ("2027-03-04T23:00:00.000Z", "Europe/Berlin"),
+            ("2027-03-04 23:00:00+00", "Europe/Berlin"),
+            ("2027-03-04 23:00:00 +0000", "Europe/Berlin"),
+            ("2027-03-04t18:00-05:00", "Europe/Berlin"),
+            ("Thu, 04 Mar 2027 23:00:00 GMT", "Europe/Berlin"),
+            ("Mar 4, 2027 10:00 PM GMT-1", "Europe/Berlin"),
+            ("2027-03-06T01:00:00Z", "America/New_York"),
+            ("2027-03-05T00:00:00Z", "America/New_York"),
+            ("2027-03-05T00:00:00+09:00", "Europe/Berlin"),
+            ("2027-03-05 23:30", "Europe/Berlin"),
+            ("05.03.2027 15:00-18:00", "Europe/Berlin"),
+        ] {
+            let found = local_date(text, None, &TimeZone::get(zone).unwrap());
+            assert_eq!(found, Ok("2027-03-05".parse().unwrap()), "{text}");
+        }
+    }
+
+    #[test]
+    fn ages_are_read_as_people_write_them() {
+        for text in
+            ["1, 15", "1,15", "1 and 15", "1/15", "1 15", "1.5; 15.0", "18 Monate und 15 Jahre", "<2 & 15y"]
+        {
+            assert_eq!([None, Some(2)].map(|children| ages(text, children).unwrap()), [[1, 15]; 2], "{text}");
+        }
+        assert_eq!(ages("1.15", Some(2)), Some(vec![1, 15]));
+        assert_eq!(ages("1,5", Some(1)), Some(vec![1]));
+        for text in ["toddler", "baby, 5", "2x5", "2019", "5, 18", "2 years 6 months"] {
+            assert_eq!(ages(text, None), None, "{text}");
+        }
     }
 
     #[test]

@@ -11,6 +11,10 @@ use crate::COLUMNS;
 const PARTICLES: [&str; 15] =
     ["of", "the", "der", "des", "de", "du", "d", "la", "del", "los", "da", "do", "di", "dell", "della"];
 
+/// A price per person or room counts only if a file has no other.
+const RATE_RANK: usize = 10_000;
+const REMARK_WORDS_MAX: usize = 4;
+
 /// A meaning, with the line that gives it. A word is its own meaning on line 0.
 type Meaning = (&'static str, usize);
 
@@ -35,6 +39,12 @@ static WORDS: LazyLock<BTreeMap<(&str, String), Vec<Meaning>>> = LazyLock::new(|
         }
         for word in text.split(',').map(key).filter(|word| !word.is_empty()) {
             all.entry((kind, word)).or_default().push(meaning);
+        }
+    }
+    for (status, _) in crate::import::STATUSES {
+        for language in Language::STAFF {
+            let own = crate::dialect::Dialect(Some(Locale { language, american: false })).word(status);
+            all.entry(("status", key(&own))).or_default().push((status, 0));
         }
     }
     all
@@ -87,7 +97,7 @@ pub(crate) fn meaning(kind: &'static str, text: &str) -> Option<&'static str> {
 pub(crate) fn columns(heading: &str) -> Vec<Meaning> {
     let (name, remark) = match (heading.split_once(['(', '[']), heading.rsplit_once(' ')) {
         (Some(parts), _) => parts,
-        (_, Some((name, code))) if iso_currency::Currency::from_code(code).is_some() => {
+        (_, Some((name, code))) if iso_currency::Currency::from_code(&code.to_uppercase()).is_some() => {
             (name.trim_end_matches(" in"), code)
         }
         _ => (heading, ""),
@@ -96,11 +106,44 @@ pub(crate) fn columns(heading: &str) -> Vec<Meaning> {
     let is_rate = remark.contains('%')
         || split(remark).iter().any(|word| ["per", "pro", "par", "por"].contains(&&**word));
     match meanings("heading", heading) {
+        [] if let Some((name, is_nightly)) = rate(heading) => {
+            let prices = meanings("heading", &name)
+                .iter()
+                .filter(|(column, _)| matches!(*column, "total" | "night_price"));
+            prices
+                .map(|(column, line)| (if is_nightly { "night_price" } else { *column }, RATE_RANK + line))
+                .collect()
+        }
         [] if !is_rate => {
             meanings("heading", name).iter().map(|(column, line)| (*column, 2 * line + 1)).collect()
         }
         exact => exact.iter().map(|(column, line)| (*column, 2 * line)).collect(),
     }
+}
+
+/// The words of a text that are no remarks on an amount, and the meanings of those that are: `per_person`, `net`.
+pub(crate) fn remarks(text: &str) -> (Vec<String>, Vec<&'static str>) {
+    let per = |word: String| if meaning("link", &word).is_some() { "per".to_owned() } else { word };
+    let words: Vec<_> = split(&text.replace('/', " per ")).into_iter().map(per).collect();
+    let (mut others, mut remarks, mut rest) = (Vec::new(), Vec::new(), &words[..]);
+    while let Some(first) = rest.first() {
+        let phrase = |length: usize| Some((length, WORDS.get(&("remark", rest.get(..length)?.concat()))?));
+        let longest = (1..=REMARK_WORDS_MAX).rev().find_map(phrase);
+        match longest {
+            Some((_, found)) => remarks.extend(found.iter().map(|(meaning, _)| *meaning)),
+            None => others.push(first.clone()),
+        }
+        rest = &rest[longest.map_or(1, |(length, _)| length)..];
+    }
+    (others, remarks)
+}
+
+/// Of a text such as `Price per person (EUR)`: its name without the currency, and whether it is for a night.
+pub(crate) fn rate(text: &str) -> Option<(String, bool)> {
+    let (mut name, remarks) = remarks(text);
+    name.retain(|word| word != "in" && !domain::written::is_any_unit(word));
+    let is_rate = !remarks.is_empty() && remarks.iter().all(|remark| remark.starts_with("per_"));
+    is_rate.then(|| (name.join(" "), remarks.contains(&"per_night")))
 }
 
 /// The portal that exports files with these headings.

@@ -104,7 +104,12 @@ impl Cells<'_> {
 
     pub fn date(&mut self, column: &'static str) -> Option<Date> {
         let text = self.text(column)?;
-        values::date(&text, self.layout.date_order).ok().or_else(|| self.fail(column, "invalid-date", &text))
+        let order = self.layout.date_order;
+        let date = values::local_date(&text, order, &self.to.zone);
+        if date != values::date(&text, order) {
+            self.note("note-instant");
+        }
+        date.ok().or_else(|| self.fail(column, "invalid-date", &text))
     }
 
     pub fn count(&mut self, column: &'static str) -> Option<u32> {
@@ -112,13 +117,51 @@ impl Cells<'_> {
         values::count(&text).or_else(|| self.fail(column, "invalid-count", &text))
     }
 
+    /// An amount for the whole row.
     pub fn amount(&mut self, column: &'static str) -> Option<i64> {
+        let (amount, remarks) = self.remarked_amount(column)?;
+        let is_rate = remarks.iter().any(|remark| remark.starts_with("per"));
+        if is_rate { self.fail(column, "not-a-sum", &self.written(column)) } else { Some(amount) }
+    }
+
+    /// With the [remarks](vocabulary::remarks) of its cell and its heading.
+    pub fn remarked_amount(&mut self, column: &'static str) -> Option<(i64, Vec<&'static str>)> {
         let text = self.text(column)?;
-        match values::amount(&text, self.to.hotel.currency, self.layout.decimal_mark) {
-            Ok(amount) if amount <= AMOUNT_MAX => Some(amount),
-            Ok(_) | Err(Unread::Invalid) => self.fail(column, "invalid-amount", &text),
+        let layout = self.layout;
+        match self.unreported_amount(column) {
+            Ok(amount) => Some(amount),
+            Err(Unread::Invalid) => self.fail(column, "invalid-amount", &text),
             Err(Unread::Ambiguous) => self.ask(column, "which-amount", &text, Question::DecimalMark),
-            Err(Unread::OtherCurrency) => self.fail(column, "other-currency", &text),
+            Err(Unread::OtherCurrency) => {
+                let is_bare = values::number(&text).is_some_and(|(_, units)| units == ["", ""]);
+                self.fail(
+                    column,
+                    "other-currency",
+                    layout.heading(column).filter(|_| is_bare).unwrap_or(&text),
+                )
+            }
+        }
+    }
+
+    /// For an amount that a booking does not depend on.
+    pub fn unreported_amount(&self, column: &str) -> Result<(i64, Vec<&'static str>), Unread> {
+        let (text, heading) =
+            (self.text(column).unwrap_or_default(), self.layout.heading(column).unwrap_or(""));
+        let read = values::remarked_amount(&text, heading, self.to.hotel.currency, self.layout.decimal_mark)?;
+        if read.0 <= AMOUNT_MAX { Ok(read) } else { Err(Unread::Invalid) }
+    }
+
+    /// A cell contradicts others, which give `expected`. That is a warning if it can have a harmless reason, as in a booking of
+    /// several rows, where a cell can be about all of them.
+    pub fn disagree(&mut self, column: &'static str, expected: impl ToString, can_be_harmless: bool) {
+        let Some(heading) = self.layout.heading(column) else { return };
+        let (value, expected) = (self.written(column), expected.to_string());
+        let values = [("heading", heading), ("value", &value), ("expected", &expected)];
+        if can_be_harmless || self.rows.len() > 1 {
+            self.summary.warn(self.row.0, words(self.layout.locale, "warning-disagrees", &values));
+        } else {
+            let error = LineError::new(self.row.0, column, words(self.layout.locale, "disagrees", &values));
+            self.summary.errors.push(error.asking(Question::Column));
         }
     }
 

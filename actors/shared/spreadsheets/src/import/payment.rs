@@ -3,9 +3,11 @@
 use contracts::reservations::ExternalDetails;
 use language::Locale;
 
+use super::Layout;
 use super::cells::Cells;
+use super::price::shown;
 use crate::words::words;
-use crate::{values, vocabulary};
+use crate::{Question, values, vocabulary};
 
 /// A payment in words.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -37,7 +39,7 @@ pub fn payment_titles(locale: Locale) -> [(&'static str, String); 7] {
 }
 
 /// The amount that was paid, unless the row does not tell. The portal's part and its card go into `details`. An amount counts more than
-/// words. `due` is the price, or 0 for a cancellation: its money becomes its fee, so only an amount counts.
+/// words, unless they contradict it. `due` is the price, or 0 for a cancellation: its money becomes its fee, so only an amount counts.
 pub(super) fn read(cells: &mut Cells<'_>, due: i64, details: &mut ExternalDetails) -> Option<i64> {
     let layout = cells.layout;
     let has_amount = cells.text("paid").is_some_and(|text| values::number(&text).is_some());
@@ -49,7 +51,8 @@ pub(super) fn read(cells: &mut Cells<'_>, due: i64, details: &mut ExternalDetail
     // Unknown words are asked for only if the money depends on them.
     let matters = amount.is_none() && due > 0;
     let in_paid = if has_amount { None } else { in_words(cells, "paid", matters) };
-    let state = in_words(cells, "payment_status", matters).or(in_paid);
+    let status = in_words(cells, "payment_status", matters);
+    let state = status.or(in_paid);
     let method = in_words(cells, "payment_method", false);
     // A portal knows only of its own payments.
     let state = match (state, method) {
@@ -81,13 +84,73 @@ pub(super) fn read(cells: &mut Cells<'_>, due: i64, details: &mut ExternalDetail
     } else if matters && state == Some(State::Partly) {
         cells.warn("warning-partly-paid");
     }
-    paid.max(collected)
+    let paid = paid.max(collected);
+    if let (Some(_), Some(paid), 1..) = (amount, paid, due) {
+        let column = if status.is_some() { "payment_status" } else { "paid" };
+        check_words(
+            cells,
+            column,
+            state.filter(|_| !is_collected && status.or(in_paid).is_some()),
+            paid,
+            due,
+        );
+        check_amounts(cells, paid, due, details.has_virtual_card);
+    }
+    paid
+}
+
+/// Compares the words in a column with the amount that was paid.
+fn check_words(cells: &mut Cells<'_>, column: &'static str, state: Option<State>, paid: i64, due: i64) {
+    let is_settled = due - paid <= cells.to.hotel.currency.rounding_increment();
+    let can_be_harmless = match (state, is_settled) {
+        (Some(State::Paid), false) | (Some(State::Unpaid | State::Partly), true) => false,
+        // The words can be about a deposit, or about the rest.
+        (Some(State::Online), false) => true,
+        (Some(State::Unpaid), _) if paid > 0 => true,
+        (Some(State::Partly), _) if paid == 0 => true,
+        _ => return,
+    };
+    cells.disagree(column, format!("{} / {}", shown(cells, paid), shown(cells, due)), can_be_harmless);
+}
+
+/// Compares the amount that was paid with the balance, which can include extras, or leave out what a portal's card pays.
+fn check_amounts(cells: &mut Cells<'_>, paid: i64, due: i64, has_virtual_card: bool) {
+    if values::count(&cells.written("paid")) == Some(1) && due > paid {
+        cells.warn("warning-paid-one");
+    }
+    let (open, increment) = ((due - paid).max(0), cells.to.hotel.currency.rounding_increment());
+    if let Ok((balance, _)) = cells.unreported_amount("balance")
+        && (balance - open).abs() > increment
+    {
+        cells.disagree("balance", shown(cells, open), balance > open || has_virtual_card);
+    }
+}
+
+impl Layout {
+    /// Reads a column `paid` that has only 1 and 0 as the payment status.
+    pub(super) fn find_paid_flags(&mut self) {
+        let texts = || self.rows().map(|row| self.text(row, "paid"));
+        let are_flags =
+            texts().all(|text| matches!(&*text, "" | "0" | "1")) && texts().any(|text| text == "1");
+        if !are_flags || self.choices.columns.contains_key("paid") {
+            return;
+        }
+        if self.heading("payment_status").is_some() {
+            self.errors.push(self.error("paid", "which-flags", "").asking(Question::Column));
+        } else if let Some(position) = self.positions.remove("paid") {
+            self.positions.insert("payment_status", position);
+        }
+    }
 }
 
 /// `asks`: unknown words are a question.
 fn in_words(cells: &mut Cells<'_>, column: &'static str, asks: bool) -> Option<State> {
     let find = |text: &str| {
-        let name = vocabulary::meaning("payment", text)?;
+        let name = match (column, text) {
+            ("payment_status", "1") => "paid",
+            ("payment_status", "0") => "unpaid",
+            _ => vocabulary::meaning("payment", text)?,
+        };
         STATES.iter().find(|(known, _)| *known == name).map(|(_, state)| (*state, name.to_owned()))
     };
     cells.text(column).filter(|text| asks || find(text).is_some())?;

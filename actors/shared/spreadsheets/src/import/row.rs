@@ -1,13 +1,14 @@
 //! A row of an import: one room of a booking, or several with the same dates.
 
 use contracts::channels::{CHANNEL_NIGHTS_MAX, CHANNEL_STAYS_MAX};
-use contracts::reservations::{CHILD_AGE_MAX, ExternalDetails, ExternalStatus, cleaned_requests};
+use contracts::reservations::{ExternalDetails, ExternalStatus, cleaned_requests};
 use contracts::users::{check_email, check_name};
 use domain::pricing::allocate;
 use domain::{Date, RoomTypeId};
 use protocol::Timestamp;
 
-use super::cells::{AMOUNT_MAX, Cells};
+use super::cells::Cells;
+use super::price::{self, Price};
 use super::{SKIP, payment};
 use crate::values::{self, CHILD_AGE, CHILDREN_MAX};
 
@@ -75,28 +76,19 @@ pub(super) fn read(cells: &mut Cells<'_>) -> Option<Entry> {
     }
     let dates = dates(cells);
     let status = cells.status();
-    let is_free = !layout.is_own && status.is_some_and(|status| !takes_place(status));
-    let is_nightly = layout.heading("total").is_none() && layout.heading("night_price").is_some();
-    let column = if is_nightly { "night_price" } else { "total" };
-    let price = match cells.text(column) {
-        Some(_) => cells.amount(column).unwrap_or(0),
-        // The first row then has the price of the booking.
-        None if is_free || (!is_nightly && cells.row.0 != cells.rows[0].0) => 0,
-        None => cells.missing(column).unwrap_or(0),
-    };
-    let mut rooms = rooms(cells, &types, price);
-    if is_nightly {
-        cells.note("note-night-price");
-        let nights = dates.map_or(1, |(from, to)| (to.0 - from.0).max(1));
-        for room in rooms.iter_mut().flatten() {
-            room.total = (price * i64::from(nights)).min(AMOUNT_MAX);
-        }
+    let is_off = status.is_some_and(|status| !takes_place(status));
+    let price = Price::read(cells, is_off && !layout.is_own);
+    let mut rooms = rooms(cells, &types, price.amount);
+    if let (Some((from, to)), Some(rooms)) = (dates, &mut rooms) {
+        check_nights(cells, (from, to), rooms.len(), is_off);
+        price.apply(cells, rooms, (to.0 - from.0).max(1).into(), is_off);
     }
     let total: i64 = rooms.iter().flatten().map(|room| room.total).sum();
+    let due = if status.is_some_and(takes_place) { total } else { 0 };
     let name = name(cells);
     let country = cells.country();
-    let mut details = details(cells);
-    let paid = payment::read(cells, if status.is_some_and(takes_place) { total } else { 0 }, &mut details);
+    let mut details = details(cells, due);
+    let paid = payment::read(cells, due, &mut details);
     let email =
         cells.detail("email", |text| check_email(text).is_ok().then(|| domain::email::readable(text)));
     let phone = cells.detail("phone", domain::phone::parse);
@@ -132,6 +124,24 @@ fn dates(cells: &mut Cells<'_>) -> Option<(Date, Date)> {
     match to.0 - from?.0 {
         0..=CHANNEL_NIGHTS_MAX => Some((from?, to)),
         _ => cells.fail("check_out", "invalid-stay", &CHANNEL_NIGHTS_MAX.to_string()),
+    }
+}
+
+/// Compares the dates with the columns that could have replaced the departure.
+fn check_nights(cells: &mut Cells<'_>, (from, to): (Date, Date), rooms: usize, is_off: bool) {
+    let (nights, last_night) = ((to.0 - from.0) as u32, to.plus_days(-1));
+    // Some programs count a day use as a night, the nights of all rooms, or none for a cancellation.
+    let agrees =
+        |stated: u32| [nights, nights.max(1) * rooms as u32].contains(&stated) || (is_off && stated == 0);
+    if cells.text("nights").is_some_and(|text| !values::count(&text).is_some_and(agrees)) {
+        let is_unread = values::count(&cells.written("nights")).is_none();
+        cells.disagree("nights", nights, is_unread);
+    }
+    let stated = cells
+        .text("last_night")
+        .map(|text| values::local_date(&text, cells.layout.date_order, &cells.to.zone));
+    if let Some(stated) = stated.filter(|stated| *stated != Ok(last_night) && from < to) {
+        cells.disagree("last_night", last_night, stated.is_err());
     }
 }
 
@@ -179,6 +189,10 @@ fn rooms(cells: &mut Cells<'_>, types: &[String], total: i64) -> Option<Vec<Book
     }
     let equal = vec![1; count];
     let children = children?;
+    check_guests(cells, adults, children.len() as u32);
+    if numbers.iter().skip(count).any(|number| !number.is_empty()) {
+        cells.disagree("room", count, true);
+    }
     let totals = allocate(total, &equal, cells.to.hotel.currency.rounding_increment());
     let adults = allocate(adults.into(), &equal, 1);
     let room = |nth: usize| {
@@ -193,51 +207,64 @@ fn rooms(cells: &mut Cells<'_>, types: &[String], total: i64) -> Option<Vec<Book
     (0..count).map(room).collect()
 }
 
+/// Compares the number of all guests with that of the adults and the children.
+fn check_guests(cells: &mut Cells<'_>, adults: u32, children: u32) {
+    let count = |column: &str| cells.text(column).and_then(|text| values::count(&text));
+    let (all, infants) = (adults + children, count("infants").unwrap_or(0));
+    if let Some(guests) =
+        count("guests").filter(|guests| ![0, all, all.saturating_sub(infants)].contains(guests))
+    {
+        // Some programs leave out the children, and portals can give the number that the rate is for.
+        let has_adults = cells.layout.heading("adults").is_some();
+        cells.disagree("guests", all, (has_adults && guests == adults) || cells.layout.portal.is_some());
+    }
+}
+
 /// The age of each.
 fn children(cells: &mut Cells<'_>, rooms: usize) -> Option<Vec<u8>> {
-    let ages = list(&cells.text("child_ages").unwrap_or_default());
-    let mut ages: Vec<u8> =
-        ages.iter().filter_map(|age| age.parse().ok()).filter(|age| *age <= CHILD_AGE_MAX).collect();
-    let children = cells.count("children").map_or(ages.len(), |count| count as usize);
-    let all = children + cells.count("infants").unwrap_or(0) as usize;
+    let stated = cells.count("children").map(|count| count as usize);
+    let infants = cells.count("infants").unwrap_or(0) as usize;
+    // Some programs fill the cell of a booking without children.
+    let text = cells.text("child_ages").filter(|text| stated != Some(0) || text != "0");
+    let mut ages = text.as_ref().and_then(|text| values::ages(text, stated)).unwrap_or_default();
+    let children = stated.unwrap_or(ages.len());
+    let all = children + infants;
     if all > CHILDREN_MAX * rooms {
         return cells.fail("children", "many-children", "");
     }
-    ages.resize(children, CHILD_AGE);
+    if ages.len() > all {
+        cells.disagree("child_ages", all, cells.layout.portal.is_some());
+    } else if text.is_some() && ages.len() < children.max(1) {
+        cells.warn("warning-unclear-ages");
+    } else if ages.len() < children {
+        cells.note("note-no-ages");
+    }
+    ages.resize(ages.len().max(children), CHILD_AGE);
     ages.resize(all, INFANT_AGE);
     Some(ages)
 }
 
 fn name(cells: &mut Cells<'_>) -> Option<String> {
-    let name = match ["first_name", "name", "last_name"].map(|column| cells.text(column)) {
-        [Some(first), _, Some(last)] => format!("{first} {last}"),
-        // Beside one part of the name, `Name` is often the other.
-        [Some(first), Some(last), None] if !last.split([' ', ',']).any(|part| part == first) => {
-            format!("{first} {last}")
-        }
-        [None, Some(first), Some(last)] if !first.contains(&last) => format!("{first} {last}"),
-        [first, name, last] => name.or(last).or(first)?,
-    };
+    let name = values::full_name(["first_name", "name", "last_name"].map(|column| cells.text(column)))?;
     // A portal lists all guests of a group.
     let first = list(&name).into_iter().take((!cells.layout.is_own).into());
     let is_valid = |name: &String| check_name(name).is_ok() && !name.contains(char::is_control);
     [name].into_iter().chain(first).find(is_valid).or_else(|| cells.fail("name", "invalid-name", ""))
 }
 
-fn details(cells: &mut Cells<'_>) -> ExternalDetails {
+fn details(cells: &mut Cells<'_>, due: i64) -> ExternalDetails {
     let to = cells.to;
     let layout = cells.layout;
     let booked_at = cells.detail("booked_on", |text| {
-        let noon = values::date(text, layout.date_order).ok()?.civil().at(12, 0, 0, 0);
+        let noon = values::local_date(text, layout.date_order, &to.zone).ok()?.civil().at(12, 0, 0, 0);
         Some(Timestamp(to.zone.to_timestamp(noon).ok()?.as_millisecond()))
     });
-    let commission =
-        cells.detail("commission", |text| values::amount(text, to.hotel.currency, layout.decimal_mark).ok());
+    let commission = price::commission(cells, due).unwrap_or(0);
     ExternalDetails {
         booked_at,
         company: cells.company(),
         requests: cells.text("requests").as_deref().and_then(cleaned_requests),
-        commission: commission.unwrap_or(0).min(AMOUNT_MAX),
+        commission,
         ..ExternalDetails::default()
     }
 }
