@@ -134,11 +134,8 @@ impl Cells<'_> {
             Err(Unread::Ambiguous) => self.ask(column, "which-amount", &text, Question::DecimalMark),
             Err(Unread::OtherCurrency) => {
                 let is_bare = values::number(&text).is_some_and(|(_, units)| units == ["", ""]);
-                self.fail(
-                    column,
-                    "other-currency",
-                    layout.heading(column).filter(|_| is_bare).unwrap_or(&text),
-                )
+                let cause = layout.heading(column).filter(|_| is_bare).unwrap_or(&text);
+                self.fail(column, "other-currency", cause)
             }
         }
     }
@@ -156,7 +153,7 @@ impl Cells<'_> {
     pub fn disagree(&mut self, column: &'static str, expected: impl ToString, can_be_harmless: bool) {
         let Some(heading) = self.layout.heading(column) else { return };
         let (value, expected) = (self.written(column), expected.to_string());
-        let values = [("heading", heading), ("value", &value), ("expected", &expected)];
+        let values = [("heading", heading), ("value", value.as_str()), ("expected", expected.as_str())];
         if can_be_harmless || self.rows.len() > 1 {
             self.summary.warn(self.row.0, words(self.layout.locale, "warning-disagrees", &values));
         } else {

@@ -53,6 +53,9 @@ pub(super) fn read(cells: &mut Cells<'_>, due: i64, details: &mut ExternalDetail
     let in_paid = if has_amount { None } else { in_words(cells, "paid", matters) };
     let status = in_words(cells, "payment_status", matters);
     let state = status.or(in_paid);
+    if [status, in_paid].contains(&Some(State::Paid)) && [status, in_paid].contains(&Some(State::Unpaid)) {
+        cells.disagree("paid", cells.written("payment_status"), due == 0);
+    }
     let method = in_words(cells, "payment_method", false);
     // A portal knows only of its own payments.
     let state = match (state, method) {
@@ -87,13 +90,8 @@ pub(super) fn read(cells: &mut Cells<'_>, due: i64, details: &mut ExternalDetail
     let paid = paid.max(collected);
     if let (Some(_), Some(paid), 1..) = (amount, paid, due) {
         let column = if status.is_some() { "payment_status" } else { "paid" };
-        check_words(
-            cells,
-            column,
-            state.filter(|_| !is_collected && status.or(in_paid).is_some()),
-            paid,
-            due,
-        );
+        let told = state.filter(|_| !is_collected && status.or(in_paid).is_some());
+        check_words(cells, column, told, paid, due);
         check_amounts(cells, paid, due, details.has_virtual_card);
     }
     paid

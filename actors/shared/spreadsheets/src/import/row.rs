@@ -190,7 +190,12 @@ fn rooms(cells: &mut Cells<'_>, types: &[String], total: i64) -> Option<Vec<Book
     let equal = vec![1; count];
     let children = children?;
     check_guests(cells, adults, children.len() as u32);
-    if numbers.iter().skip(count).any(|number| !number.is_empty()) {
+    let is_misfit = |(nth, number): (usize, &String)| {
+        let known = cells.to.rooms.iter().find(|room| room.number.eq_ignore_ascii_case(number));
+        let is_of_other_type = known.is_some_and(|room| Some(room.room_type) != types[nth % types.len()]);
+        is_of_other_type || (nth >= count && !number.is_empty())
+    };
+    if numbers.iter().enumerate().any(is_misfit) {
         cells.disagree("room", count, true);
     }
     let totals = allocate(total, &equal, cells.to.hotel.currency.rounding_increment());

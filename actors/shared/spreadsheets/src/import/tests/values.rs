@@ -1,8 +1,10 @@
 //! Files that say one thing twice, or say a part of a value in its heading or its format.
 
-use super::fixtures::{described, imported, sample};
-use super::*;
+use contracts::reservations::{Condition, ExternalReservation, Room, Signature};
+
 use crate::Question;
+use crate::import::fixtures::{described, imported, sample};
+use crate::import::*;
 
 /// One row for two nights in a Suite, with these further columns.
 fn row(headings: &str, cells: &str) -> Vec<u8> {
@@ -58,6 +60,7 @@ fn columns_that_contradict_each_other_are_asked_for() {
         ("Paid;Payment status", "0;Paid", "payment_status"),
         ("Paid;Payment status", "200;Unpaid", "payment_status"),
         ("Paid;Balance", "yes;200", "paid"),
+        ("Paid;Payment status", "no;Paid", "paid"),
     ] {
         let file = row(&format!("Adults;Total;{headings}"), &format!("2;200;{cells}"));
         assert_eq!(errors(&file), [(2, column, Some(Question::Column))], "{headings}: {cells}");
@@ -192,4 +195,31 @@ fn no_age_is_replaced_without_a_word() {
         );
     }
     assert_eq!(lines(&accepted(&row("Adults;Total;Children", "2;200;1")).notes, "without an age"), [2]);
+}
+
+#[test]
+fn a_room_of_another_type_is_a_warning() {
+    let hotel = fixtures::hotel();
+    let layout =
+        fixtures::layout_of(&row("Adults;Total;Room number", "2;200;12"), &Choices::default()).unwrap();
+    for kind in &hotel.room_types[1..3] {
+        let (zone, today, now) = (TimeZone::UTC, "2027-01-05".parse().unwrap(), protocol::Timestamp(0));
+        let room = Room {
+            id: domain::RoomId(1),
+            hotel: hotel.id,
+            version: 1,
+            number: "12".into(),
+            room_type: kind.id,
+            condition: Condition::Clean,
+            condition_set: Signature { by: String::new(), at: now, date: today },
+            outages: Vec::new(),
+            feed_keys_replaced: 0,
+            updated_at: now,
+            feeds: Vec::new(),
+            closed: Default::default(),
+            faults: Vec::new(),
+        };
+        let to = Destination { hotel: &hotel, zone, today, companies: Vec::new(), rooms: vec![room] };
+        assert_eq!(lines(&read(&layout, &to).warnings, "does not agree").is_empty(), kind.name == "Suite");
+    }
 }
