@@ -82,7 +82,7 @@ async fn a_credit_goes_back_once_and_as_all_pages_say() {
         // One tab pays out before the end of the day, and the other tries it again afterwards.
         for (days, tab) in (1..).zip(&tabs) {
             if by_staff > 0 {
-                let form = format!("<form {}", part(tab, "id=\"payout\"", "</form>"));
+                let form = format!("{}</form>", part(tab, "id=\"do-payout\"", "</form>"));
                 desk.submit(&form, "/refunds", &[("payment_method", "cash")]).await;
             }
             desk.advance(second_day.plus_days(days), 9).await;

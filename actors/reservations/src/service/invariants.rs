@@ -65,8 +65,8 @@ pub fn all(view: &View<'_>) -> Vec<String> {
     violations
 }
 
-/// Once a reservation has ended, the night audit lists it for each guest's balance other than zero. A company's is an open item of its
-/// account.
+/// Once a reservation has ended, the night audit lists it for each guest's balance other than zero, unless a refund of all of it is
+/// scheduled. A company's is an open item of its account.
 fn a_balance_after_a_stay_has_a_task(view: &View<'_>, reservation: &Reservation) -> Option<String> {
     if matches!(reservation.status(), Status::Held | Status::Confirmed | Status::CheckedIn)
         || reservation.origin.is_discarded
@@ -77,6 +77,7 @@ fn a_balance_after_a_stay_has_a_task(view: &View<'_>, reservation: &Reservation)
     let has_task = |(payer, balance): (Payer, i64)| match balance {
         _ if balance == 0 || payer.company().is_some() => true,
         1.. => view.has(&OPEN_BALANCES, &key),
+        _ if reservation.credit_return(payer, &reservation.totals_of(payer)).to_cards >= -balance => true,
         _ => view.has(&OWED_TO_GUESTS, &key),
     };
     (!reservation.folio.balances().into_iter().all(has_task))
