@@ -21,6 +21,7 @@ mod upload;
 mod values;
 mod vocabulary;
 mod words;
+mod worksheets;
 
 pub use columns::{COLUMNS, Column};
 pub use language::Locale;

@@ -6,30 +6,48 @@ use group::work::Deadline;
 use language::Locale;
 
 use crate::words::{one_line, words};
-use crate::{COLUMNS, vocabulary};
+use crate::{COLUMNS, values, vocabulary, worksheets};
 
 /// The desk offers every heading for each of the [`COLUMNS`]. Other programs export fewer than 200.
 pub(crate) const HEADINGS_MAX: usize = 500;
-const HEADING_CHARS_MAX: usize = 200;
+pub(crate) const HEADING_CHARS_MAX: usize = 200;
 /// The headings are in one of so many first rows.
-const TOP_ROWS: usize = 30;
-/// A row with fewer known headings can be a title, or a booking.
-const KNOWN_MIN: usize = 3;
+pub(crate) const TOP_ROWS: usize = 30;
+
+/// Begins a text that a workbook shows as a title.
+pub(crate) const TITLE_MARK: &str = "# ";
+
+/// What is expected of a table.
+#[derive(Clone, Copy)]
+pub(crate) struct Shape {
+    /// A row with fewer known headings can be a title, or a booking.
+    pub known_min: usize,
+    /// Only one more row is read.
+    pub rows_max: usize,
+}
+
+impl Shape {
+    pub const BOOKINGS: Self = Self { known_min: 3, rows_max: usize::MAX };
+}
 
 /// The line in the file, from 1, and the values.
 pub type Row = (u64, Vec<String>);
 
 /// A file with a line of headings.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Default)]
 pub struct Sheet {
     /// None is empty, and no two are equal.
     pub headings: Vec<String>,
     /// The line of the headings.
     pub line: u64,
-    /// The lines above them that are not empty.
+    /// The lines above them that are not empty. A [layout](crate::import::Layout) moves the totals here too.
     pub titles: Vec<u64>,
     /// Without empty lines. A row can end early.
     pub rows: Vec<Row>,
+    /// Lines count on through the worksheets. Each has the number of lines above it, and its name.
+    pub(crate) worksheets: Vec<(u64, String)>,
+    /// Those that are hidden, or have other headings.
+    pub(crate) unread_worksheets: Vec<String>,
 }
 
 /// A reason why a file cannot be imported.
@@ -99,14 +117,19 @@ impl Sheet {
     /// # Errors
     /// If the file is empty or too wide, or the values of a line do not fit the headings.
     pub fn read(text: &str, locale: Locale) -> Result<Self, LineError> {
-        Self::read_until(text, locale, &Deadline::unlimited())
+        worksheets::stacked(text, Shape::BOOKINGS, locale, &Deadline::unlimited())
     }
 
-    /// After the deadline, the result is incomplete.
-    pub(crate) fn read_until(text: &str, locale: Locale, deadline: &Deadline) -> Result<Self, LineError> {
-        let top = Top::of(text, deadline);
-        let mut rows =
-            records(text, top.delimiter, locale, deadline).collect::<Result<Vec<_>, _>>()?.into_iter();
+    /// Reads one worksheet. After the deadline, the result is incomplete.
+    pub(crate) fn under(
+        top: &Top,
+        text: &str,
+        shape: Shape,
+        locale: Locale,
+        deadline: &Deadline,
+    ) -> Result<Self, LineError> {
+        let rows = records(text, top.delimiter, deadline).take(shape.rows_max.saturating_add(top.titles + 2));
+        let mut rows = rows.collect::<Result<Vec<_>, _>>().map_err(|flaw| flaw.in_words(locale))?.into_iter();
         let titles = rows.by_ref().take(top.titles).map(|(line, _)| line).collect();
         let (line, mut headings) =
             rows.next().ok_or_else(|| LineError::new(1, "", words(locale, "empty", &[])))?;
@@ -124,7 +147,7 @@ impl Sheet {
                 ));
             }
         }
-        let sheet = Self { headings, line, titles, rows: rows.collect() };
+        let sheet = Self { headings, line, titles, rows: rows.collect(), ..Self::default() };
         let width = sheet.headings.len();
         let is_own = sheet.is_own();
         // Other programs leave out empty cells at the end, or add some.
@@ -151,7 +174,9 @@ impl Sheet {
 
     /// Whether it was written for Auberge. Such a file is taken literally.
     pub(crate) fn is_own(&self) -> bool {
-        COLUMNS.iter().all(|column| !column.is_required || self.position(column.name).is_some())
+        let has = |heading: &str| self.position(heading).is_some();
+        // Our list of bookings is read alike in all its languages.
+        COLUMNS.iter().all(|column| !column.is_required || has(column.name)) && !has("each_room")
     }
 
     /// Some of its rows as a file of their own, in which row `n` is on line `n + 2`.
@@ -174,8 +199,8 @@ pub(crate) struct Top {
 }
 
 impl Top {
-    pub fn of(text: &str, deadline: &Deadline) -> Self {
-        let readings = b"|\t;,".map(|delimiter| Self::with(text, delimiter, deadline));
+    pub fn of(text: &str, shape: Shape, deadline: &Deadline) -> Self {
+        let readings = b"|\t;,".map(|delimiter| Self::with(text, delimiter, shape, deadline));
         readings.into_iter().max_by_key(|top| (top.known, top.values)).unwrap_or_default()
     }
 
@@ -184,20 +209,20 @@ impl Top {
         (self.known, if self.known == 0 { self.values } else { 0 })
     }
 
-    fn with(text: &str, delimiter: u8, deadline: &Deadline) -> Self {
+    fn with(text: &str, delimiter: u8, shape: Shape, deadline: &Deadline) -> Self {
         let is_known =
             |value: &&String| value.len() <= HEADING_CHARS_MAX && !vocabulary::columns(value).is_empty();
-        let counts = |row: Result<Row, _>| {
-            row.map_or((0, HEADINGS_MAX), |(_, values)| {
-                (
-                    values.iter().filter(is_known).count(),
-                    values.iter().filter(|value| !value.is_empty()).count(),
-                )
-            })
+        let counts = |row: Result<Row, Flaw>| match row {
+            Ok((_, values)) => (
+                values.iter().filter(is_known).count(),
+                values.iter().filter(|value| !value.is_empty()).count(),
+            ),
+            Err(Flaw::Wide(_)) => (0, HEADINGS_MAX),
+            Err(Flaw::OpenQuote(_)) => (0, 1),
         };
         let (known, widths): (Vec<_>, Vec<_>) =
-            records(text, delimiter, Locale::DEFAULT, deadline).take(TOP_ROWS).map(counts).unzip();
-        let most = known.iter().copied().max().filter(|most| *most >= KNOWN_MIN);
+            records(text, delimiter, deadline).take(TOP_ROWS).map(counts).unzip();
+        let most = known.iter().copied().max().filter(|most| *most >= shape.known_min);
         let widest = widths.iter().copied().max().unwrap_or(0);
         let titles = match most {
             Some(most) => known.iter().position(|known| *known == most),
@@ -212,35 +237,72 @@ impl Top {
     }
 }
 
+/// Why the record on a line is no row.
+#[derive(Debug)]
+pub(crate) enum Flaw {
+    Wide(u64),
+    OpenQuote(u64),
+}
+
+impl Flaw {
+    pub fn in_words(self, locale: Locale) -> LineError {
+        let (line, key) = match self {
+            Self::Wide(line) => (line, "wide"),
+            Self::OpenQuote(line) => (line, "open-quote"),
+        };
+        LineError::new(line, "", words(locale, key, &[("max", &HEADINGS_MAX.to_string())]))
+    }
+}
+
 /// The lines that have any value, until the deadline.
 pub(crate) fn records(
     text: &str,
     delimiter: u8,
-    locale: Locale,
     deadline: &Deadline,
-) -> impl Iterator<Item = Result<Row, LineError>> {
-    let bytes = text.trim_start_matches('\u{feff}').as_bytes();
-    let reader =
-        csv::ReaderBuilder::new().delimiter(delimiter).has_headers(false).flexible(true).from_reader(bytes);
-    let mut line = 1;
-    let mut counted = 0;
-    let rows = reader.into_records().take_while(move |_| !deadline.has_passed()).map(move |record| {
-        let record = record.map_err(|_| LineError::new(line, "", words(locale, "unreadable", &[])))?;
-        // The reader's own position is before the line breaks that precede a record.
-        let start = record.position().map_or(counted, |position| position.byte() as usize);
-        let start = start + bytes[start..].iter().take_while(|byte| matches!(byte, b'\r' | b'\n')).count();
-        line += bytes[counted..start].iter().filter(|byte| **byte == b'\n').count() as u64;
-        counted = start;
-        if record.len() > HEADINGS_MAX {
-            return Err(LineError::new(
-                line,
-                "",
-                words(locale, "wide", &[("max", &HEADINGS_MAX.to_string())]),
-            ));
+) -> impl Iterator<Item = Result<Row, Flaw>> {
+    let text = text.trim_start_matches('\u{feff}');
+    let mut reader = csv::ReaderBuilder::new()
+        .delimiter(delimiter)
+        .has_headers(false)
+        .flexible(true)
+        .from_reader(text.as_bytes());
+    let mut record = csv::StringRecord::new();
+    let (mut next_line, mut start) = (1, 0);
+    let breaks = |text: &str| text.matches('\n').count() as u64;
+    let rows = std::iter::from_fn(move || {
+        // The text is in memory and valid, so reading cannot fail.
+        if deadline.has_passed() || !reader.read_record(&mut record).ok()? {
+            return None;
         }
-        Ok((line, record.iter().map(|value| value.trim().to_owned()).collect::<Vec<_>>()))
+        // It begins with the line breaks that precede the record.
+        let written = text.get(start..reader.position().byte() as usize)?;
+        let line = next_line + breaks(written) - breaks(written.trim_start_matches(['\r', '\n']));
+        (next_line, start) = (next_line + breaks(written), start + written.len());
+        if record.len() > HEADINGS_MAX {
+            return Some(Err(Flaw::Wide(line)));
+        }
+        let values: Vec<_> = record.iter().map(|value| value.trim().to_owned()).collect();
+        let is_open = has_swallowed_rows(&values, written, delimiter.into());
+        Some(if is_open { Err(Flaw::OpenQuote(line)) } else { Ok((line, values)) })
     });
     rows.filter(|row| !row.as_ref().is_ok_and(|(_, values)| values.iter().all(String::is_empty)))
+}
+
+/// Whether a value of several lines is no note: its quotation mark is not closed, or a later one has closed it by chance, and it has
+/// dates in the row's columns of dates.
+fn has_swallowed_rows(row: &[String], written: &str, delimiter: char) -> bool {
+    let mut rest = written;
+    row.iter().enumerate().filter(|(_, value)| value.contains('\n')).any(|(column, value)| {
+        rest = rest.split_once(value.replace('"', "\"\"").as_str()).map_or("", |(_, after)| after);
+        let is_row = |(nth, line): (usize, &str)| {
+            let mut pairs = line.split(delimiter).zip(&row[if nth == 0 { column } else { 0 }..]);
+            pairs.any(|(inner, outer)| {
+                !outer.contains('\n') && outer.len() < 40 && values::is_date(inner) && values::is_date(outer)
+            })
+        };
+        !rest.trim_start().starts_with('"')
+            || (2 * value.matches(delimiter).count() >= row.len() && value.lines().enumerate().any(is_row))
+    })
 }
 
 /// RFC 4180.

@@ -1,13 +1,19 @@
 //! The cells of a worksheet, within a budget of memory.
 
-use std::collections::BTreeMap;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 
-use calamine::Data;
+use calamine::{Data, Dimensions};
 
-use crate::sheet::HEADINGS_MAX;
+use super::format;
+use crate::sheet::{HEADING_CHARS_MAX, HEADINGS_MAX, TOP_ROWS};
 use crate::words::one_line;
+use crate::{values, vocabulary};
 
-pub(super) const WORKSHEETS_MAX: usize = 64;
+/// The text of a hidden worksheet: it is not read, but the user learns of it.
+pub(super) const HIDDEN: &str = "\n";
+/// Merged over so many columns, the only text of a row is a title.
+const TITLE_COLUMNS_MIN: u32 = 3;
 /// The memory of a cell without its text.
 pub(super) const CELL_BYTES: usize = 48;
 /// Real workbooks grow about tenfold when they are unpacked.
@@ -15,8 +21,10 @@ const GROWTH_MAX: usize = 32;
 const BUDGET_BYTES_MIN: usize = 16 << 20;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Fault {
+pub(crate) enum Fault {
     Unreadable,
+    /// It has zeros, as UTF-16 without its byte-order mark has.
+    NotText,
     TooLarge,
 }
 
@@ -45,7 +53,13 @@ impl Budget {
 pub(super) struct Grid(BTreeMap<(u32, u32), String>);
 
 impl Grid {
-    pub fn set(&mut self, position: (u32, u32), value: &Data, budget: &mut Budget) -> Result<(), Fault> {
+    pub fn set(
+        &mut self,
+        position: (u32, u32),
+        value: &Data,
+        format: &str,
+        budget: &mut Budget,
+    ) -> Result<(), Fault> {
         let text = match value {
             Data::Empty => return Ok(()),
             // A smaller number is a time of day.
@@ -53,12 +67,8 @@ impl Grid {
                 let (year, month, day, ..) = at.to_ymd_hms_milli();
                 format!("{year:04}-{month:02}-{day:02}")
             }
-            // Three decimals would look like thousands.
-            Data::Float(number)
-                if number.to_string().split('.').nth(1).is_some_and(|rest| rest.len() > 2) =>
-            {
-                format!("{number:.4}")
-            }
+            Data::Float(number) => format::shown(*number, format),
+            Data::Int(number) => format::shown(*number as f64, format),
             other => other.to_string(),
         };
         budget.spend(CELL_BYTES + text.len())?;
@@ -68,8 +78,49 @@ impl Grid {
         Ok(())
     }
 
+    fn row(&self, row: u32) -> impl Iterator<Item = &String> {
+        self.0.range((row, 0)..=(row, u32::MAX)).map(|(_, text)| text)
+    }
+
+    /// Gives the text of a merged cell to each of its rows that has other cells. An amount or a number of guests counts once.
+    fn unmerge(&mut self, merged: &[Dimensions], budget: &mut Budget) -> Result<(), Fault> {
+        let rows: BTreeSet<_> = self.0.keys().map(|(row, _)| *row).collect();
+        let meaning = |text: &String| {
+            vocabulary::columns(Some(text).filter(|text| text.len() <= HEADING_CHARS_MAX)?)
+                .first()
+                .map(|found| found.0)
+        };
+        let known = |row: &u32| Reverse(self.row(*row).filter_map(meaning).count());
+        let top = rows.iter().copied().take(TOP_ROWS).min_by_key(known).unwrap_or(0);
+        for &Dimensions { start, end } in merged {
+            let Some(text) = self.0.get(&start).cloned() else { continue };
+            budget.spend(CELL_BYTES + text.len())?;
+            if end.1.saturating_sub(start.1) >= TITLE_COLUMNS_MIN - 1 && self.row(start.0).nth(1).is_none() {
+                self.0.insert(start, format!("{}{text}", crate::sheet::TITLE_MARK));
+                continue;
+            }
+            let heading = self.0.get(&(top, start.1));
+            let repeated = match heading.and_then(meaning) {
+                // Neither a flag nor a price per person is a sum.
+                Some("paid") if text == "1" => "1",
+                Some("total") if heading.and_then(|heading| vocabulary::rate(heading)).is_some() => continue,
+                _ if !text.contains(|letter: char| letter.is_ascii_digit()) => text.as_str(),
+                Some("total" | "paid" | "portal_collected" | "commission" | "children" | "infants") => "0",
+                Some("night_price" | "balance" | "adults" | "guests" | "child_ages") => continue,
+                None if !values::is_date(&text) => continue,
+                _ => text.as_str(),
+            };
+            for row in rows.range(start.0..).skip(1).take_while(|row| start.0 > top && **row <= end.0) {
+                budget.spend(CELL_BYTES + repeated.len())?;
+                self.0.insert((*row, start.1), repeated.to_owned());
+            }
+        }
+        Ok(())
+    }
+
     /// Each row is on the line of its number.
-    pub fn into_csv(self, budget: &mut Budget) -> Result<String, Fault> {
+    pub fn into_csv(mut self, merged: &[Dimensions], budget: &mut Budget) -> Result<String, Fault> {
+        self.unmerge(merged, budget)?;
         let width = self.0.keys().map(|(_, column)| *column as usize + 1).max().unwrap_or(0);
         if width > HEADINGS_MAX {
             return Err(Fault::TooLarge);

@@ -2,6 +2,7 @@
 //!
 //! Invariant: memory and time are proportional to the size of the file, whatever it claims to contain.
 
+mod format;
 mod grid;
 #[cfg(test)]
 mod tests;
@@ -12,17 +13,14 @@ use std::sync::LazyLock;
 use std::time::Duration;
 
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
-use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
+use encoding_rs::{Encoding, UTF_8};
 use group::work::{Deadline, FairQueue, Lane};
 use language::Locale;
 
-use self::grid::{Budget, Fault};
-use crate::sheet::Top;
+use self::grid::Budget;
+pub(crate) use self::grid::Fault;
 use crate::words::words;
-use crate::{LineError, Upload};
-
-/// The bytes from which an encoding is guessed. Lines in ASCII do not count.
-const SAMPLE_BYTES: usize = 64 << 10;
+use crate::{LineError, Upload, worksheets};
 
 /// An upload has at most 2,000 rows, and this is 2 kB for each. A workbook can repeat one long text in all its cells.
 const TEXT_BYTES_MAX: usize = 4 << 20;
@@ -33,9 +31,9 @@ static READERS: LazyLock<FairQueue> = LazyLock::new(|| FairQueue::new(1, 1));
 /// The table in a file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Table {
-    /// CSV, whose lines have the numbers of the file's lines or rows.
+    /// CSV, whose lines have the numbers of the file's lines or rows. Of several worksheets, each follows a line with its name.
     pub text: String,
-    /// The encoding or the worksheet, if it was guessed.
+    /// The encoding, if it was guessed.
     pub guess: Option<String>,
 }
 
@@ -62,17 +60,18 @@ pub async fn read(bytes: Vec<u8>, locale: Locale) -> Result<Table, LineError> {
 }
 
 /// `read` is `None` after a panic of the library.
-fn in_words(read: Option<Result<Table, Fault>>, locale: Locale) -> Result<Table, LineError> {
+pub(crate) fn in_words(read: Option<Result<Table, Fault>>, locale: Locale) -> Result<Table, LineError> {
     read.unwrap_or(Err(Fault::Unreadable)).map_err(|fault| {
         let key = match fault {
             Fault::Unreadable => "unreadable",
+            Fault::NotText => "not-text",
             Fault::TooLarge => "too-large",
         };
         LineError::new(1, "", words(locale, key, &[]))
     })
 }
 
-fn table(bytes: &[u8], locale: Locale, deadline: &Deadline) -> Result<Table, Fault> {
+pub(crate) fn table(bytes: &[u8], locale: Locale, deadline: &Deadline) -> Result<Table, Fault> {
     let sheets = match bytes {
         [b'P', b'K', 3, 4, ..] => xlsx::read(bytes, &mut Budget::of(bytes), deadline),
         [0xd0, 0xcf, 0x11, 0xe0, ..] => xls::read(bytes, &mut Budget::of(bytes), deadline),
@@ -82,39 +81,24 @@ fn table(bytes: &[u8], locale: Locale, deadline: &Deadline) -> Result<Table, Fau
     if deadline.has_passed() {
         return Err(Fault::TooLarge);
     }
-    let mut sheets = sheets?;
-    sheets.retain(|(_, text)| !text.is_empty());
-    let has_several = sheets.len() > 1;
-    let (name, text) =
-        sheets.into_iter().rev().max_by_key(|(_, text)| Top::of(text, deadline).score()).unwrap_or_default();
-    Ok(Table { text, guess: has_several.then(|| words(locale, "guess-worksheet", &[("name", &name)])) })
+    Ok(Table { text: worksheets::joined(sheets?), guess: None })
 }
 
 fn text(bytes: &[u8], locale: Locale) -> Result<Table, Fault> {
-    // In UTF-16, every other byte of digits and delimiters is zero.
-    let zeros = |first| bytes.iter().skip(first).step_by(2).take(1_000).filter(|byte| **byte == 0).count();
-    let encoding = match (Encoding::for_bom(bytes), zeros(0), zeros(1)) {
-        (Some((encoding, _)), ..) => encoding,
-        (None, 0, 0) if str::from_utf8(bytes).is_ok() => UTF_8,
-        (None, 0, 0) => {
-            let lines = bytes.split_inclusive(|byte| *byte == b'\n').filter(|line| !line.is_ascii());
-            let sample: Vec<_> = lines.flatten().copied().take(SAMPLE_BYTES).collect();
-            let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
-            detector.feed(&sample, sample.len() < SAMPLE_BYTES);
-            detector.guess(None, Utf8Detection::Deny)
-        }
-        (None, even, odd) if even > odd => UTF_16BE,
-        (None, ..) => UTF_16LE,
-    };
-    let (text, is_damaged) = encoding.decode_with_bom_removal(bytes);
+    let (mut text, mut encoding, mut is_damaged) = UTF_8.decode(bytes);
+    let is_guess = is_damaged && Encoding::for_bom(bytes).is_none();
+    if is_guess {
+        let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
+        detector.feed(bytes, true);
+        (text, encoding, is_damaged) = detector.guess(None, Utf8Detection::Deny).decode(bytes);
+    }
+    if text.contains('\0') {
+        return Err(Fault::NotText);
+    }
     // Some programs call a web page `.xls`.
-    if is_damaged
-        || text.contains('\0')
-        || ["<", "%PDF"].iter().any(|start| text.trim_start().starts_with(start))
-    {
+    if is_damaged || ["<", "%PDF"].iter().any(|start| text.trim_start().starts_with(start)) {
         return Err(Fault::Unreadable);
     }
-    let is_guess = ![UTF_8, UTF_16BE, UTF_16LE].contains(&encoding);
     Ok(Table {
         text: text.replace("\r\n", "\n").replace('\r', "\n"),
         guess: is_guess.then(|| words(locale, "guess-encoding", &[("name", encoding.name())])),

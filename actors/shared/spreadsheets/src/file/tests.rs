@@ -5,7 +5,7 @@ use std::io::{Cursor, Write};
 use domain::HotelId;
 use group::work::Meter;
 
-use super::xls::{BOF, BOUND_SHEET, LABEL_SST};
+use super::xls::{BOF, BOUND_SHEET, FORMAT, LABEL_SST, NUMBER, XF};
 use super::*;
 
 fn text_of(file: &[u8]) -> Result<String, Fault> {
@@ -58,23 +58,24 @@ fn xlsx_with_lists(lists: usize, shared: &str, styles: &str, rows: &str) -> Vec<
     archive.finish().unwrap().into_inner()
 }
 
+fn record(kind: u16, numbers: &[u16], rest: &[u8]) -> Vec<u8> {
+    let head = [kind, (2 * numbers.len() + rest.len()) as u16];
+    head.iter().chain(numbers).flat_map(|number| number.to_le_bytes()).chain(rest.iter().copied()).collect()
+}
+
 /// A workbook whose cells, by row and column, all have one shared text.
 fn xls(shared: &str, cells: impl IntoIterator<Item = (u16, u16)>) -> Vec<u8> {
-    let record = |kind: u16, numbers: &[u16], rest: &[u8]| -> Vec<u8> {
-        let head = [kind, (2 * numbers.len() + rest.len()) as u16];
-        head.iter()
-            .chain(numbers)
-            .flat_map(|number| number.to_le_bytes())
-            .chain(rest.iter().copied())
-            .collect()
-    };
-    let (begin, end) = (|kind| record(BOF, &[0x600, kind], &[0; 12]), record(0x0a, &[], &[]));
     let texts = record(0xfc, &[1, 0, 1, 0, shared.len() as u16], format!("\0{shared}").as_bytes());
-    let globals =
-        |start| [begin(5), record(BOUND_SHEET, &[start, 0, 0, 1], b"A"), texts.clone(), end.clone()].concat();
     let cells = cells.into_iter().flat_map(|(row, column)| record(LABEL_SST, &[row, column, 0, 0, 0], &[]));
-    xls::packed(&[globals(globals(0).len() as u16), begin(0x10), cells.collect(), end.clone()].concat())
-        .unwrap()
+    xls_of(&texts, cells.collect())
+}
+
+fn xls_of(globals: &[u8], cells: Vec<u8>) -> Vec<u8> {
+    let (begin, end) = (|kind| record(BOF, &[0x600, kind], &[0; 12]), record(0x0a, &[], &[]));
+    let globals = |start| {
+        [begin(5), record(BOUND_SHEET, &[start, 0, 0, 1], b"A"), globals.to_vec(), end.clone()].concat()
+    };
+    xls::packed(&[globals(globals(0).len() as u16), begin(0x10), cells, end.clone()].concat()).unwrap()
 }
 
 #[test]
@@ -94,7 +95,7 @@ fn text_is_read_in_any_common_encoding() {
             .flat_map(|mark| [u16::to_le_bytes, u16::to_be_bytes].map(|bytes| (mark, bytes)))
         {
             let file: Vec<_> = format!("{mark}{text}").encode_utf16().flat_map(bytes).collect();
-            assert_eq!(text_of(&file).as_ref(), Ok(&text));
+            assert_eq!(text_of(&file), if mark.is_empty() { Err(Fault::NotText) } else { Ok(text.clone()) });
         }
     }
     assert_eq!(text_of(b"<html><table>"), Err(Fault::Unreadable));
@@ -104,10 +105,39 @@ fn text_is_read_in_any_common_encoding() {
 fn the_rows_of_a_workbook_keep_their_numbers() {
     let cells = r#"<c t="s"><v>0</v></c><c s="1"><v>46539.5</v></c><c><v>4000000001</v></c><c><f>1+1</f><v>1.125</v></c>"#;
     let file = xlsx("Roe,\nJo", "", &format!(r#"<row r="3">{cells}</row>"#));
-    let read = table(&file, Locale::DEFAULT, &Deadline::unlimited()).unwrap();
-    assert_eq!(read.text, "\n\n\"Roe, Jo\",2027-06-01,4000000001,1.1250\r\n");
-    assert!(read.guess.unwrap().contains("List"));
+    let text = text_of(&file).unwrap();
+    assert!(text.ends_with("List 0\n\n\n\"Roe, Jo\",2027-06-01,4000000001,1.1250\r\n\n"), "{text}");
     assert_eq!(text_of(&xls("ok", [(1, 1), (3, 0), (3, 2)])).unwrap(), "\n,ok,\r\n\nok,,ok\r\n");
+}
+
+#[test]
+fn the_format_of_a_number_is_part_of_its_value() {
+    for (number, code, expected) in [
+        (0.15, "0%", "15%"),
+        (0.125, "0.00%", "12.5%"),
+        (15.0, r#"0"%""#, "15 %"),
+        (330.0, r#"#,##0.00\ "€";[Red]-#,##0.00\ "€""#, "330 €"),
+        (330.5, "[$USD] #,##0.00", "330.5 USD"),
+        (330.0, "[$£-809]#,##0.00", "330 £"),
+        (330.0, r#"0.00" CHF""#, "330 CHF"),
+        (330.0, "$#,##0", "330 $"),
+        (330.0, "[$-407]#,##0.00", "330"),
+        (2.0, r#"0 "nights""#, "2"),
+        (330.0, r#"#,##0.00 "zł""#, "330 zł"),
+        (330.0, r"#,##0\ \k\r", "330 kr"),
+        (330.0, r"_-* #,##0.00\ _€_-", "330"),
+        (150.0, r#"0.00 "€ p.P.""#, "150 € p.P."),
+        (7.0, r#""R"0000"#, "7"),
+        (7.0, "00000", "00007"),
+        (7.5, "0", "7.5"),
+        (7.0, "General", "7"),
+    ] {
+        assert_eq!(format::shown(number, code), expected, "{code}");
+    }
+    let xf = |key| record(XF, &[0, key], &[0; 16]);
+    let globals = [record(FORMAT, &[164, 8], b"\0[$USD] 0"), xf(0), xf(9), xf(164)].concat();
+    let cells = (0..3).flat_map(|style| record(NUMBER, &[0, style, style], &0.5_f64.to_le_bytes()));
+    assert_eq!(text_of(&xls_of(&globals, cells.collect())).unwrap(), "0.5,50%,0.5 USD\r\n");
 }
 
 #[test]

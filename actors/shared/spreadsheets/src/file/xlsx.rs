@@ -2,42 +2,59 @@
 
 use std::io::{Cursor, Read, Write};
 
-use calamine::{Reader, SheetType, SheetVisible, Xlsx};
+use calamine::{NumberFormat, Reader, SheetType, SheetVisible, Xlsx};
 use group::work::Deadline;
 use quick_xml::events::Event;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipArchive, ZipWriter};
 
-use super::grid::{Budget, Fault, Grid, WORKSHEETS_MAX};
+use super::grid::{Budget, Fault, Grid, HIDDEN};
+use crate::worksheets::WORKSHEETS_MAX;
 
 /// The memory of a style without its texts.
 const STYLE_BYTES: usize = 500;
 
-/// The name and the CSV of each visible worksheet.
+/// The name and the CSV of each worksheet.
 pub(super) fn read(
     file: &[u8],
     budget: &mut Budget,
     deadline: &Deadline,
 ) -> Result<Vec<(String, String)>, Fault> {
     // Several worksheets can name the same part: 16 of them make 256 MB of work out of 16 MB, which are 17 kB in the file. So the
-    // limit is on all bytes that calamine reads, whatever they contain.
-    let mut workbook = Xlsx::new(deadline.reader(unpacked(file, deadline)?, Budget::of(file).0))?;
+    // limit is on all bytes that calamine reads, whatever they contain. It reads a part twice: for its cells, and for those that are merged.
+    let mut workbook = Xlsx::new(deadline.reader(unpacked(file, deadline)?, 2 * Budget::of(file).0))?;
     let mut sheets = workbook.sheets_metadata().to_vec();
-    sheets.retain(|sheet| sheet.typ == SheetType::WorkSheet && sheet.visible == SheetVisible::Visible);
-    if sheets.len() > WORKSHEETS_MAX {
+    sheets.retain(|sheet| sheet.typ == SheetType::WorkSheet);
+    // Of many hidden ones, not all are named.
+    sheets.sort_by_key(|sheet| sheet.visible != SheetVisible::Visible);
+    if sheets.get(WORKSHEETS_MAX).is_some_and(|sheet| sheet.visible == SheetVisible::Visible) {
         return Err(Fault::TooLarge);
     }
     let mut read = Vec::new();
-    for sheet in sheets {
+    for sheet in sheets.into_iter().take(WORKSHEETS_MAX) {
+        if sheet.visible != SheetVisible::Visible {
+            read.push((sheet.name, HIDDEN.to_owned()));
+            continue;
+        }
+        let merged = workbook.merge_cells_by_sheet_name(&sheet.name)?;
         // One by one: a range has all cells between its corners.
         let mut cells = workbook.worksheet_cells_reader(&sheet.name)?;
         let mut grid = Grid::default();
-        while let Some(cell) = cells.next_cell()? {
-            grid.set(cell.get_position(), &cell.get_value().clone().into(), budget)?;
+        while let Some((cell, style)) = cells.next_cell_with_style_id()? {
+            let format = cells.styles().get(style).and_then(|style| style.number_format.as_ref());
+            grid.set(cell.get_position(), &cell.get_value().clone().into(), format.map_or("", code), budget)?;
         }
-        read.push((sheet.name, grid.into_csv(budget)?));
+        read.push((sheet.name, grid.into_csv(&merged, budget)?));
     }
     Ok(read)
+}
+
+/// The built-in formats of money show the currency of the reader's computer, for which calamine has the dollar.
+fn code(format: &NumberFormat) -> &str {
+    let code = format.format_code.as_str();
+    let is_local =
+        code.starts_with("_($*") || (matches!(format.format_id, Some(5..=8)) && code.contains('$'));
+    if is_local { "" } else { code }
 }
 
 /// The archive with only its XML, not compressed. The sizes that it states are not trusted.

@@ -11,7 +11,7 @@ use domain::pricing::allocate;
 
 use super::cells::Cells;
 use super::row::{self, Entry, takes_place};
-use super::{Destination, Layout, ROWS_MAX, Summary, repeats};
+use super::{Destination, Layout, ROWS_MAX, Summary, own_list, repeats};
 use crate::words::words;
 use crate::{LineError, Row, values};
 
@@ -35,6 +35,11 @@ pub(super) fn read(
     summary: &mut Summary,
 ) -> Option<Vec<ExternalReservation>> {
     let line = rows[0].0;
+    // In our list, each room can have another guest than the booker.
+    let booker = Some(layout.text(rows[0], "name"));
+    let booker = booker.filter(|name| !name.is_empty() && !layout.text(rows[0], "each_room").is_empty());
+    let rooms: Vec<_> = rows.iter().flat_map(|row| own_list::rooms(layout, row)).collect();
+    let rows = &rooms.iter().collect::<Vec<_>>()[..];
     let errors = summary.errors.len();
     let mut entries: Vec<_> =
         rows.iter().filter_map(|row| row::read(&mut Cells { layout, to, row, rows, summary })).collect();
@@ -62,7 +67,7 @@ pub(super) fn read(
     entries.sort_by_key(|entry| !takes_place(entry.status));
     let first = |text: fn(&Entry) -> &Option<String>| entries.iter().find_map(|entry| text(entry).clone());
     let guest = Guest {
-        name: first(|entry| &entry.name).unwrap_or_else(|| IMPORTED_NAME.to_owned()),
+        name: booker.or_else(|| first(|entry| &entry.name)).unwrap_or_else(|| IMPORTED_NAME.to_owned()),
         email: first(|entry| &entry.email),
         phone: first(|entry| &entry.phone),
     };

@@ -34,13 +34,15 @@ impl Layout {
         }
     }
 
-    pub(super) fn find_columns(&mut self) {
+    pub(super) fn find_columns(&mut self, wanted: &[&str]) {
         let sheet = Arc::clone(&self.sheet);
         let mut candidates = Vec::new();
         // `Zimmer` is also a plural, and Booking.com has no room numbers.
         let counts_rooms = vocabulary::exporter(&sheet.headings) == Some("Booking.com");
         for (position, heading) in sheet.headings.iter().enumerate() {
-            for (column, rank) in vocabulary::columns(heading) {
+            for (column, rank) in
+                vocabulary::columns(heading).into_iter().filter(|found| wanted.contains(&found.0))
+            {
                 let column =
                     if counts_rooms && column == "room" && heading == "Zimmer" { "rooms" } else { column };
                 let cells = sheet.rows.iter().filter_map(|(_, values)| values.get(position));
@@ -50,8 +52,10 @@ impl Layout {
                 let fits = heading == column
                     || samples.iter().any(|text| self.deadline.has_passed() || can_be(column, text));
                 let is_required = Column::named(column).is_some_and(|column| column.is_required);
-                if !self.choices.columns.contains_key(column) && (fits || is_required || column == "children")
-                {
+                // A commission in percent counts if the file has no amount.
+                let is_kept =
+                    is_required || column == "children" || (column == "commission" && !samples.is_empty());
+                if !self.choices.columns.contains_key(column) && (fits || is_kept) {
                     candidates.push(((!fits, rank), position, column, is_required));
                 }
             }
@@ -76,10 +80,11 @@ impl Layout {
                 None => _ = self.positions.insert(column, position),
             }
         }
-        if self.positions.contains_key("total") && !self.choices.columns.contains_key("night_price") {
-            self.positions.remove("night_price");
-        }
-        if vocabulary::exporter(&sheet.headings) == Some("Airbnb") {
+    }
+
+    /// Settles the columns that only reservations have, and asks for those that they need.
+    pub(super) fn require_columns(&mut self) {
+        if vocabulary::exporter(&self.sheet.headings) == Some("Airbnb") {
             self.find_earnings_columns();
         }
         // A hotel with one room type needs no column for it, so the rows decide about that one. Numbers can be derived.

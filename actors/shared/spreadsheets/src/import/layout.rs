@@ -6,8 +6,7 @@ use std::sync::Arc;
 use group::work::Deadline;
 use language::Locale;
 
-use super::{Choices, RepeatedRows};
-use crate::values::is_date;
+use super::{Choices, RepeatedRows, own_list};
 use crate::words::{one_line, words};
 use crate::{COLUMNS, Column, DateOrder, DecimalMark, LineError, Row, Sheet, formula, vocabulary};
 
@@ -42,7 +41,7 @@ pub struct Layout {
     pub choices: Arc<Choices>,
     /// [`Choices::values`] in lower case.
     values: BTreeMap<String, String>,
-    pub(super) positions: BTreeMap<&'static str, usize>,
+    pub(crate) positions: BTreeMap<&'static str, usize>,
 }
 
 impl Layout {
@@ -51,7 +50,14 @@ impl Layout {
         Self::until(sheet.clone(), choices, locale, &Deadline::unlimited())
     }
 
-    pub(super) fn until(sheet: Sheet, choices: &Choices, locale: Locale, deadline: &Deadline) -> Self {
+    /// What any table needs: the headings of those `columns` that it has.
+    pub(crate) fn table(
+        sheet: Sheet,
+        columns: &[&str],
+        choices: &Choices,
+        locale: Locale,
+        deadline: &Deadline,
+    ) -> Self {
         let mut layout = Self {
             errors: Vec::new(),
             notes: BTreeMap::new(),
@@ -75,11 +81,26 @@ impl Layout {
             positions: BTreeMap::new(),
         };
         layout.take_choices();
-        layout.find_columns();
+        layout.find_columns(columns);
+        for name in &layout.sheet.unread_worksheets {
+            layout.warnings.insert(words(locale, "warning-worksheet", &[("name", name)]), Vec::new());
+        }
+        layout
+    }
+
+    /// The layout of a table of reservations.
+    pub(super) fn until(sheet: Sheet, choices: &Choices, locale: Locale, deadline: &Deadline) -> Self {
+        let choices = &own_list::choices(&sheet, choices);
+        let mut layout = Self::table(sheet, &COLUMNS.map(|column| column.name), choices, locale, deadline);
+        layout.require_columns();
+        layout.find_loose_rooms();
+        layout.leave_out(Self::is_title_among_stays);
         layout.find_portal();
         layout.find_bookings();
+        layout.find_paid_flags();
         layout.find_gaps();
         layout.date_order = choices.date_order.or_else(|| layout.find_date_order());
+        layout.part_guests();
         layout.decimal_mark = choices.decimal_mark.or_else(|| layout.find_decimal_mark());
         layout.has_companies = layout.has_values("company");
         layout.has_rooms = layout.has_values("room");
@@ -119,7 +140,10 @@ impl Layout {
             self.date_order.filter(|_| self.choices.date_order.is_none()).map(DateOrder::name),
             self.decimal_mark.filter(|_| self.choices.decimal_mark.is_none()).map(DecimalMark::name),
         ];
-        columns
+        let worksheets = self.sheet.worksheets.iter();
+        worksheets
+            .map(|(_, name)| words(self.locale, "guess-worksheet", &[("name", name)]))
+            .chain(columns)
             .chain(
                 notation.into_iter().flatten().map(|name| words(self.locale, &format!("guess-{name}"), &[])),
             )
@@ -139,7 +163,7 @@ impl Layout {
     }
 
     /// A cell as the file has it.
-    pub(super) fn written(&self, row: &Row, column: &str) -> String {
+    pub(crate) fn written(&self, row: &Row, column: &str) -> String {
         let cell = self.positions.get(column).and_then(|at| row.1.get(*at));
         let text = cell.filter(|_| !self.deadline.has_passed()).map_or("", String::as_str);
         match self.is_own {
@@ -177,8 +201,7 @@ impl Layout {
     }
 
     pub(super) fn rows(&self) -> impl Iterator<Item = &Row> {
-        let rows = self.bookings.iter().flatten().map(move |at| &self.sheet.rows[*at]);
-        rows.take_while(move |_| !self.deadline.has_passed())
+        self.sheet.rows.iter().take_while(move |_| !self.deadline.has_passed())
     }
 
     pub(super) fn error(&self, column: &'static str, key: &str, value: &str) -> LineError {
@@ -194,30 +217,5 @@ impl Layout {
         if let Some(name) = self.portal {
             self.notes.insert(words(self.locale, "note-portal", &[("name", name)]), Vec::new());
         }
-    }
-
-    /// Whether a row is a title, a total or the headings again.
-    fn is_decoration(&self, row: &Row) -> bool {
-        let has_date = |column| {
-            let text = self.written(row, column);
-            // A sum can look like the number of a day.
-            is_date(&text) && text.parse::<u32>().is_err()
-        };
-        let filled: Vec<_> = row.1.iter().filter(|text| !text.is_empty()).collect();
-        let is_total = || {
-            let first = filled.first().and_then(|text| vocabulary::split(text).into_iter().next());
-            first.is_some_and(|word| vocabulary::meaning("word", &word) == Some("total"))
-        };
-        let is_anonymous = || {
-            ["reference", "name", "last_name", "check_in"]
-                .iter()
-                .all(|column| self.written(row, column).is_empty())
-        };
-        (!self.is_own && filled.len() == 1)
-            || (!has_date("check_in")
-                && !has_date("check_out")
-                && (is_total()
-                    || is_anonymous()
-                    || self.heading("check_in") == Some(&self.written(row, "check_in"))))
     }
 }

@@ -2,24 +2,28 @@
 
 mod booking;
 mod cells;
+mod fates;
 mod gaps;
 mod headings;
 mod identity;
 mod layout;
 mod notation;
+mod own_list;
 mod pairs;
 mod payment;
+mod price;
 mod repeats;
 mod row;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
+mod titles;
 
 use std::collections::BTreeMap;
 
 use contracts::Explain;
 use contracts::reservations::{
     Company, ExternalReservation, GetHotelTime, InvalidField, ListCompanies, ListRooms, PreviewRecording,
-    RECORDED_MAX, RecordOutcome, RecordReservations, Refusal, Room,
+    RECORDED_MAX, RecordReservations, Refusal, Room,
 };
 use domain::{Date, Hotel};
 use group::work::Deadline;
@@ -28,14 +32,15 @@ use jiff::tz::TimeZone;
 use language::Locale;
 
 pub use self::cells::{STATUSES, status_title};
+pub use self::fates::Fate;
 pub use self::layout::Layout;
 pub use self::pairs::NEW;
-use self::pairs::Pairs;
 pub use self::payment::payment_titles;
 pub use self::repeats::RepeatedRows;
+use crate::sheet::Shape;
 use crate::upload::INTERPRETERS;
 use crate::words::words;
-use crate::{Column, DateOrder, DecimalMark, LineError, Sheet, Upload};
+use crate::{Column, DateOrder, DecimalMark, LineError, Upload, worksheets};
 
 /// The most rows that one request imports. The command line sends a larger file in parts.
 pub const ROWS_MAX: usize = 2_000;
@@ -83,6 +88,8 @@ pub struct Summary {
     pub meanings: BTreeMap<(&'static str, String), String>,
     /// Each with its first line.
     pub reservations: Vec<(u64, ExternalReservation)>,
+    /// By line, for each that has data.
+    pub fates: BTreeMap<u64, Fate>,
 }
 
 impl Summary {
@@ -106,13 +113,6 @@ fn add_line(lines: &mut Vec<u64>, line: u64) {
     if let Err(position) = lines.binary_search(&line) {
         lines.insert(position, line);
     }
-}
-
-/// The first few lines of a note or an error.
-pub fn some_lines(lines: &[u64]) -> String {
-    const SHOWN: usize = 8;
-    let more = (lines.len() > SHOWN).then(|| format!("… ({})", lines.len()));
-    lines.iter().take(SHOWN).map(u64::to_string).chain(more).collect::<Vec<_>>().join(", ")
 }
 
 /// The hotel that takes the reservations.
@@ -166,51 +166,12 @@ pub async fn run(
         hotel: hotel.id,
         reservations: rows.iter().cloned().map(|(_, row)| row).collect(),
     };
-    let mut new = Vec::new();
-    let mut pairs = Pairs::default();
+    let (mut outcomes, own_numbers) = (Vec::new(), pairs::own_numbers(layout));
     for rows in summary.reservations.chunks(RECORDED_MAX) {
-        for (row, outcome) in
-            rows.iter().zip(client.call(call, PreviewRecording { record: request(rows) }).await?)
-        {
-            match outcome {
-                Ok(RecordOutcome::Created) => new.push(row.clone()),
-                Ok(RecordOutcome::Completed) => {
-                    new.push(row.clone());
-                    summary.notes.entry(words(layout.locale, "note-completed", &[])).or_default().push(row.0);
-                }
-                Ok(RecordOutcome::Resembles { reservation, is_certain }) => {
-                    match pairs.is_same(layout, row, reservation, is_certain) {
-                        Some(true) => {
-                            summary.unchanged += 1;
-                            summary
-                                .notes
-                                .entry(words(layout.locale, "note-same", &[]))
-                                .or_default()
-                                .push(row.0);
-                            if row.1.paid > 0 {
-                                let warning = words(layout.locale, "warning-same-paid", &[]);
-                                summary.warnings.entry(warning).or_default().push(row.0);
-                            }
-                        }
-                        Some(false) => new.push(row.clone()),
-                        None => {}
-                    }
-                }
-                Ok(RecordOutcome::Unchanged) => summary.unchanged += 1,
-                Ok(RecordOutcome::Differs) => {
-                    summary.unchanged += 1;
-                    let warning = words(layout.locale, "warning-differs", &[]);
-                    summary.warnings.entry(warning).or_default().push(row.0);
-                }
-                Err(why) => summary.errors.push(LineError::new(
-                    row.0,
-                    column_of(why),
-                    wording::for_staff(layout.locale, &why),
-                )),
-            }
-        }
+        let numbers = rows.iter().map(|(line, _)| own_numbers(*line)).collect();
+        outcomes.extend(client.call(call, PreviewRecording { record: request(rows), numbers }).await?);
     }
-    summary.errors.extend(pairs.questions(layout));
+    let mut new = pairs::sort_out(layout, &mut summary, &outcomes);
     summary.created = new.len() as u32;
     summary.errors.sort_by_key(|error| error.line);
     summary.errors.dedup();
@@ -218,14 +179,15 @@ pub async fn run(
         // Rooms that the file names are taken before others are assigned.
         new.sort_by_key(|(_, row)| row.stays.iter().all(|stay| stay.room.is_none()));
         for rows in new.chunks(RECORDED_MAX) {
-            let recorded = rows.iter().zip(client.call(call, request(rows)).await?);
-            summary.overbooked.extend(
-                recorded.filter(|(_, recorded)| !recorded.overbooked.is_empty()).map(|((line, _), _)| line),
-            );
+            for ((line, _), recorded) in rows.iter().zip(client.call(call, request(rows)).await?) {
+                summary.fates.entry(*line).or_insert(Fate::New(Some(recorded.reservation)));
+                summary.overbooked.extend((!recorded.overbooked.is_empty()).then_some(*line));
+            }
         }
         summary.overbooked.sort_unstable();
         summary.overbooked.dedup();
     }
+    summary.account_for_lines(layout);
     Ok(summary)
 }
 
@@ -253,14 +215,15 @@ fn read(layout: &Layout, to: &Destination<'_>) -> Summary {
     summary
 }
 
-/// [Reads](Sheet::read) the text of a request, and recognises its layout.
+/// [Reads](crate::Sheet::read) the text of a request, and recognises its layout.
 ///
 /// # Errors
 /// Also if it has more than [`ROWS_MAX`] rows, or takes too long.
 pub async fn layout(text: String, choices: Choices, upload: &mut Upload) -> Result<Layout, LineError> {
     let locale = upload.locale;
     let step = move |deadline: &Deadline| {
-        let sheet = Sheet::read_until(&text, locale, deadline)?;
+        let sheet =
+            worksheets::stacked(&text, Shape { rows_max: ROWS_MAX, ..Shape::BOOKINGS }, locale, deadline)?;
         if let Some((line, _)) = sheet.rows.get(ROWS_MAX) {
             let why = words(locale, "many-rows", &[("max", &ROWS_MAX.to_string())]);
             return Err(LineError::new(*line, "", why));

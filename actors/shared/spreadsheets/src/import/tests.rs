@@ -1,7 +1,12 @@
 //! Files in the layouts of other programs, for the demo inn on 10 January 2027.
 
+mod files;
+pub(crate) mod fixtures;
+mod identity;
+mod values;
+
 use super::*;
-use crate::Question;
+use crate::{Question, Sheet};
 
 fn imported(text: &str, choices: &Choices) -> Summary {
     let (hotel, sheet) = (demo::inn::hotel(), Sheet::read(text, Locale::DEFAULT).unwrap());
@@ -256,7 +261,7 @@ fn rows_with_one_number_are_one_booking_as_far_as_a_reservation_allows() {
 async fn rows_are_interpreted_only_until_the_deadline_and_count_against_their_sender() {
     let text = format!("{OWN}1,2027-02-01,2027-02-03,Double,2,200,confirmed,,\n");
     let passed = Deadline::after(std::time::Duration::ZERO);
-    assert!(Sheet::read_until(&text, Locale::DEFAULT, &passed).is_err());
+    assert!(worksheets::stacked(&text, Shape::BOOKINGS, Locale::DEFAULT, &passed).is_err());
     let sheet = Sheet::read(&text, Locale::DEFAULT).unwrap();
     assert_eq!(Layout::until(sheet, &Choices::default(), Locale::DEFAULT, &passed).bookings().count(), 0);
 

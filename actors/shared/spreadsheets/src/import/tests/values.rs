@@ -3,7 +3,7 @@
 use contracts::reservations::{Condition, ExternalReservation, Room, Signature};
 
 use crate::Question;
-use crate::import::fixtures::{described, imported, sample};
+use crate::import::tests::fixtures::{self, described, imported, sample};
 use crate::import::*;
 
 /// One row for two nights in a Suite, with these further columns.

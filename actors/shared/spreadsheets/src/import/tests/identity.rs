@@ -1,7 +1,7 @@
 //! Which rows are one booking, and our own list.
 
-use super::fixtures::{described, imported, layout_of, sample, workbook};
-use super::*;
+use crate::import::tests::fixtures::{described, imported, layout_of, sample, workbook};
+use crate::import::*;
 
 fn bookings(file: &[u8]) -> Vec<String> {
     let summary = imported(file, &Choices::default());
