@@ -69,6 +69,8 @@ export async function week() {
   await shoot(page, "desk-import");
   await press(page, "Import 4 reservations");
   await notice(page, "4 reservations imported.");
+  await page.getByRole("link", { name: "Continue" }).click();
+  await page.waitForURL(/\/chart/);
 
   await chart(page);
 

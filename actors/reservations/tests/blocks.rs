@@ -335,6 +335,10 @@ async fn a_rooming_list_names_its_wrong_lines_and_can_be_repeated() {
         send("Vorname;Name;Anreise;Erwachsene\nAnn;Lee\n\nBo;Ek;soon;x\nCy;Fox;;3\n", "first-key").await;
     let lines: Vec<&Value> = wrong["errors"].as_array().unwrap().iter().map(|error| &error["line"]).collect();
     assert_eq!((json!(lines), &wrong["imported"]), (json!([4, 4, 5]), &json!(false)), "{wrong}");
+    // "Nom;Prénom;Table\nQuill;Zoë;x\nTotal;;1" in Windows-1252.
+    let file = json!({"file": "Tm9tO1By6W5vbTtUYWJsZQpRdWlsbDtab+s7eApUb3RhbDs7MQ=="});
+    let read = api.post(&clerk, &format!("{path}/rooming-list?dry_run=true"), file).await.json;
+    assert_eq!((&read["created"], &read["unread_columns"]), (&json!(1), &json!(["Table"])), "{read}");
     let booked = send("Lee, Ann\n", "second-key").await;
     assert_eq!((&booked["imported"], &send("Lee, Ann\n", "second-key").await), (&json!(true), &booked));
 

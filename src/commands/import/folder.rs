@@ -8,6 +8,8 @@ use anyhow::{Context, bail};
 use clap::Args;
 use serde_json::{Value, json};
 
+use super::short_lines;
+
 /// The records of one request.
 const RECORDS: usize = 50;
 /// The invoices, or the entries of accounts, of one request. Few, because each may have a logo, or 1,000 reservations.
@@ -16,6 +18,8 @@ const INVOICES: usize = 5;
 const BOOKS: usize = 20;
 /// The most bytes of originals in one request, unless one is longer.
 const ORIGINALS_BYTES: usize = 1 << 20;
+/// A line can be an invoice with its logo and 1,000 reservations.
+const LINE_BYTES_MAX: usize = 32 << 20;
 const REVIEW_WAIT: Duration = Duration::from_secs(30);
 
 /// The arguments of the command.
@@ -314,7 +318,8 @@ impl Import<'_> {
 
 fn read(folder: &Path, name: &str) -> anyhow::Result<String> {
     let path = folder.join(name);
-    edge::text_file::read(&path)
+    short_lines::read(&path, LINE_BYTES_MAX)
+        .and_then(|bytes| edge::text_file::decode(&bytes))
         .with_context(|| format!("reading {}; is this a complete export?", path.display()))
 }
 

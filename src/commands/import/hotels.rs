@@ -1,6 +1,6 @@
 //! `auberge import hotels FILE.jsonl`.
 
-use std::io::{BufRead, BufReader, IsTerminal};
+use std::io::{BufRead, BufReader, ErrorKind, IsTerminal, Read};
 use std::path::PathBuf;
 
 use anyhow::{Context, bail};
@@ -8,6 +8,8 @@ use clap::Args;
 use serde::{Deserialize, Serialize};
 
 use admin_client::{ApiClient, Target};
+
+use super::short_lines::{self, ShortLines};
 
 /// Maximum number of lines in a request. The server accepts 200.
 const LINES_MAX: usize = 100;
@@ -74,12 +76,12 @@ struct Batch {
 pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let Arguments { file, json, target } = arguments;
     let bytes = std::fs::metadata(&file).map_or(0, |file| file.len());
-    let input: Box<dyn BufRead> = if file.as_os_str() == "-" {
-        Box::new(BufReader::new(std::io::stdin()))
+    let input: Box<dyn Read> = if file.as_os_str() == "-" {
+        Box::new(std::io::stdin())
     } else {
-        let opened = std::fs::File::open(&file).with_context(|| format!("reading {}", file.display()))?;
-        Box::new(BufReader::new(opened))
+        Box::new(std::fs::File::open(&file).with_context(|| format!("reading {}", file.display()))?)
     };
+    let input = BufReader::new(ShortLines::new(input, short_lines::BYTES_MAX));
     let input = edge::text_file::reader(input).with_context(|| format!("reading {}", file.display()))?;
     let server = target.sign_in().await?;
     let progress = admin_client::progress::bar(bytes, "bytes");
@@ -88,9 +90,10 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let mut next_mark = 1000;
     for (at, line) in input.lines().enumerate() {
         let number = at as u64 + 1;
-        let line = line.with_context(|| {
-            format!("line {number} of {} is not UTF-8 text: save the file as UTF-8", file.display())
-        })?;
+        if line.as_ref().is_err_and(|error| error.kind() == ErrorKind::InvalidData) {
+            bail!("line {number} of {} is not UTF-8 text: save the file as UTF-8", file.display());
+        }
+        let line = line.with_context(|| format!("reading {}", file.display()))?;
         progress.inc(line.len() as u64 + 1);
         if line.trim().is_empty() {
             continue;

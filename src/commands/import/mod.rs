@@ -3,6 +3,7 @@
 mod folder;
 mod hotels;
 mod reservations;
+mod short_lines;
 
 use clap::Subcommand;
 

@@ -9,10 +9,12 @@ use anyhow::{Context, bail};
 use clap::Args;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use spreadsheets::import::{Choices, Layout, RepeatedRows, some_lines};
-use spreadsheets::{DateOrder, DecimalMark, LineError, Locale, Row, Sheet};
+use spreadsheets::import::{Choices, Fate, Layout, RepeatedRows};
+use spreadsheets::{DateOrder, DecimalMark, LineError, Locale, Sheet};
 
-/// A request takes further bookings until it has so many rows or bytes.
+use super::short_lines;
+
+/// A request takes further days of arrival until it has so many rows or bytes.
 const ROWS: usize = 400;
 const BYTES: usize = 400_000;
 /// The most errors that are printed without `--json`.
@@ -80,6 +82,17 @@ struct Outcome {
     warnings: Vec<Guess>,
     unread_columns: Vec<String>,
     overbooked_lines: Vec<u64>,
+    #[serde(default)]
+    line_results: Vec<LineResult>,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+struct LineResult {
+    line: u64,
+    place: String,
+    outcome: String,
+    #[serde(flatten)]
+    booking: serde_json::Map<String, serde_json::Value>,
 }
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -145,17 +158,18 @@ impl RowError {
 /// Runs the command. The server checks the whole file before it records the first row.
 pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let file = &arguments.file;
-    let bytes = std::fs::read(file).with_context(|| format!("reading {}", file.display()))?;
+    let bytes = short_lines::read(file, short_lines::BYTES_MAX)
+        .with_context(|| format!("reading {}", file.display()))?;
     let table = spreadsheets::file::read(bytes, Locale::DEFAULT).await;
-    let outcome = match table.and_then(|table| Ok((Sheet::read(&table.text, Locale::DEFAULT)?, table.guess)))
-    {
-        Ok((sheet, guess)) => import(&arguments, &sheet, guess).await?,
-        Err(error) => Outcome { errors: vec![error.into()], ..Outcome::default() },
+    let read = table.and_then(|table| Ok((Sheet::read(&table.text, Locale::DEFAULT)?, table.guess)));
+    let (outcome, sheet) = match read {
+        Ok((sheet, guess)) => (import(&arguments, &sheet, guess).await?, sheet),
+        Err(error) => (Outcome { errors: vec![error.into()], ..Outcome::default() }, Sheet::default()),
     };
     if arguments.json {
         println!("{}", serde_json::to_string(&outcome)?);
     } else {
-        print(&outcome, arguments.dry_run);
+        print(&outcome, &sheet, arguments.dry_run);
     }
     if outcome.errors.is_empty() {
         return Ok(());
@@ -192,6 +206,13 @@ async fn import(arguments: &Arguments, sheet: &Sheet, guess: Option<String>) -> 
         outcome.imported = !arguments.dry_run && outcome.errors.is_empty();
     }
     outcome.unread_columns = layout.unread_columns();
+    let unsent =
+        layout.sheet.rows.iter().filter(|_| !layout.errors.is_empty()).map(|row| (row.0, Fate::Error));
+    for (line, fate) in layout.sheet.titles.iter().map(|line| (*line, Fate::Title)).chain(unsent) {
+        let (place, booking) = (sheet.place(line), serde_json::Map::new());
+        outcome.line_results.push(LineResult { line, place, outcome: fate.name().to_owned(), booking });
+    }
+    outcome.line_results.sort_by_key(|result| result.line);
     for (detail, lines) in &layout.warnings {
         outcome.warnings.retain(|warning| warning.detail != *detail);
         outcome.warnings.push(Guess { detail: detail.clone(), lines: lines.clone() });
@@ -201,23 +222,6 @@ async fn import(arguments: &Arguments, sheet: &Sheet, guess: Option<String>) -> 
         guess.into_iter().chain(layout.guesses()).map(|detail| (detail, Vec::new())).chain(layout.notes);
     outcome.guesses.splice(..0, own.map(|(detail, lines)| Guess { detail, lines }));
     Ok(outcome)
-}
-
-/// The rows of each request. Those of a booking stay together.
-fn parts(layout: &Layout) -> Vec<Vec<&Row>> {
-    let mut parts = Vec::<Vec<&Row>>::new();
-    let mut bytes = 0;
-    for rows in layout.bookings() {
-        match parts.last_mut().filter(|part| part.len() < ROWS && bytes < BYTES) {
-            Some(part) => part.extend(&rows),
-            None => {
-                parts.push(rows.clone());
-                bytes = 0;
-            }
-        }
-        bytes += rows.iter().flat_map(|(_, values)| values).map(|value| value.len() + 1).sum::<usize>();
-    }
-    parts
 }
 
 async fn send(
@@ -242,7 +246,7 @@ async fn send(
         body["repeated_rows"] = meaning.name().into();
     }
     let mut all = Outcome::default();
-    for (index, rows) in parts(layout).iter().enumerate() {
+    for (index, rows) in layout.parts(ROWS, BYTES).iter().enumerate() {
         body["csv"] = sheet.part(rows).into();
         let part: Outcome = server.post_idempotent(&path, &body).await?;
         let in_file = |line: u64| {
@@ -251,6 +255,10 @@ async fn send(
         (all.created, all.unchanged) = (all.created + part.created, all.unchanged + part.unchanged);
         all.errors
             .extend(part.errors.into_iter().map(|error| RowError { line: in_file(error.line), ..error }));
+        for result in part.line_results {
+            let line = in_file(result.line);
+            all.line_results.push(LineResult { line, place: sheet.place(line), ..result });
+        }
         all.overbooked_lines.extend(part.overbooked_lines.into_iter().map(in_file));
         for (known, new) in [(&mut all.guesses, part.guesses), (&mut all.warnings, part.warnings)] {
             for Guess { detail, lines } in new {
@@ -268,16 +276,23 @@ async fn send(
     }
     progress.finish_and_clear();
     all.errors.sort_by_key(|error| error.line);
+    all.overbooked_lines.sort_unstable();
+    all.guesses.iter_mut().chain(&mut all.warnings).for_each(|guess| guess.lines.sort_unstable());
     Ok(all)
 }
 
-fn print(outcome: &Outcome, dry_run: bool) {
+fn print(outcome: &Outcome, sheet: &Sheet, dry_run: bool) {
     for (kind, sentences) in [("note", &outcome.guesses), ("warning", &outcome.warnings)] {
         for Guess { detail, lines } in sentences {
             match lines[..] {
                 [] => eprintln!("{kind}: {detail}"),
-                _ => eprintln!("{kind}: {detail} Lines: {}", some_lines(lines)),
+                _ => eprintln!("{kind}: {detail} Lines: {}", sheet.places(lines)),
             }
+        }
+    }
+    for fate in [Fate::Title, Fate::Skipped] {
+        for result in outcome.line_results.iter().filter(|result| result.outcome == fate.name()) {
+            eprintln!("note: Line {}. {}", result.place, fate.title(Locale::DEFAULT));
         }
     }
     if !outcome.unread_columns.is_empty() {
@@ -291,10 +306,11 @@ fn print(outcome: &Outcome, dry_run: bool) {
         outcome.errors.iter().filter(|error| error.remedy().is_none_or(|remedy| asked.insert(remedy)));
     for error @ RowError { line, column, detail, .. } in errors.take(ERRORS_SHOWN) {
         let remedy = error.remedy().map(|option| format!("; add {option}")).unwrap_or_default();
+        let line = sheet.place(*line);
         eprintln!("line {line}{}{column}: {detail}{remedy}", if column.is_empty() { "" } else { ", " });
     }
     for line in &outcome.overbooked_lines {
-        eprintln!("line {line}: warning: this stay overbooks a night; see the night audit");
+        eprintln!("line {}: warning: this stay overbooks a night; see the night audit", sheet.place(*line));
     }
     if outcome.errors.is_empty() {
         println!(

@@ -179,3 +179,28 @@ async fn an_answer_that_is_changed_after_the_preview_is_previewed_again() {
     assert!(again.has("this is a new preview") && again.has("€2.00"), "{}", again.body);
     assert!(send_file(browser, path, &again, FILE, &[], "1").await.has("1 reservation imported."));
 }
+
+#[tokio::test]
+async fn the_preview_and_the_result_account_for_every_line() {
+    let row = |nth: u32| format!("{nth},Guest {nth},2025-04-{nth:02},1,Family room,2,100,confirmed\n");
+    let file = format!(
+        "April\nBooking number,Name,Check-in,Nights,Room type,Adults,Total,Status\n{}Total,,,12,,24,1200,",
+        (1..=12).map(row).collect::<String>()
+    );
+    let site = Site::start().await;
+    let (browser, path) = (&mut site.browser(), &format!("/desk/{}/import", gallery::hotel(0)));
+    sign_in(browser, STAFF_EMAIL, path).await;
+    let page = open(browser, path).await;
+    let preview = send_file(browser, path, &page, &file, &[], "").await;
+    let done = send_file(browser, path, &preview, &file, &[], "1").await;
+    let again = send_file(browser, path, &preview, &file, &[], "").await;
+    for (page, text, count) in [
+        (&preview, ">New</td>", 12),
+        (&preview, "Left out: a title or a total", 2),
+        (&done, ">New <a href=", 12),
+        (&done, "Left out: a title or a total", 2),
+        (&again, ">Here already <a href=", 12),
+    ] {
+        assert_eq!(page.body.matches(text).count(), count, "{text}: {}", page.body);
+    }
+}

@@ -8,14 +8,15 @@ use contracts::reservations::{
 use domain::{BlockId, HotelId, ReservationId, RoomTypeId};
 use edge::{ApiError, Created, Cursor, Expected, Json, Limit, Page, SignedIn, Unchecked, WithETag};
 use group::Failure;
-use input::{Input, Secret};
+use input::{Faults, Input, Secret};
 use poem_openapi::param::Query as Parameter;
 use poem_openapi::{Object, OpenApi};
+use spreadsheets::Upload;
 use spreadsheets::import::Mode;
 use spreadsheets::rooming_list::{Outcome, RoomingList};
 
 use super::reservation::response::ReservationResponse;
-use super::transfer::spreadsheet::ReservationImportError;
+use super::transfer::spreadsheet::{ReservationImportError, ReservationImportGuess, table};
 use super::{Shared, Tag, problem};
 
 /// How often a change without `If-Match` is applied to a block that others change at the same time.
@@ -76,11 +77,20 @@ struct BlockExposure {
 
 /// The guests of a block.
 #[derive(Input)]
-#[input(name = "RoomingList")]
+#[input(name = "RoomingList", check = Self::check_file)]
 struct RoomingListFile {
     /// A line of headings and at most 200 rows, separated by commas, semicolons or tabs; or only names, one on each line.
-    #[input(Secret<1, 500_000>)]
-    csv: String,
+    #[input(Option<Secret<1, 500_000>>)]
+    csv: Option<String>,
+    /// In place of `csv`, the file in Base64: XLS, XLSX, or CSV in any common encoding.
+    #[input(Option<Secret<1, 1_000_000>>)]
+    file: Option<String>,
+}
+
+impl RoomingListFile {
+    fn check_file(&self, faults: &mut Faults) {
+        faults.require_one_of(&[("csv", self.csv.is_some()), ("file", self.file.is_some())]);
+    }
 }
 
 /// The result of a rooming list.
@@ -94,6 +104,12 @@ struct RoomingListResult {
     reservation_ids: Vec<Id<ReservationId>>,
     /// The rows that cannot be booked.
     errors: Vec<ReservationImportError>,
+    /// The columns and the order of dates that were recognised, and the titles and totals that were left out.
+    guesses: Vec<ReservationImportGuess>,
+    /// The worksheets that are not read.
+    warnings: Vec<ReservationImportGuess>,
+    /// The headings of the columns that are not read.
+    unread_columns: Vec<String>,
 }
 
 #[OpenApi(prefix_path = "/v1", tag = "Tag::Blocks")]
@@ -279,8 +295,8 @@ impl Api {
     /// Book a rooming list
     ///
     /// Each row becomes a confirmed reservation of one room, with the columns `name`, or `first_name` and `last_name`, and optionally
-    /// `email`, `phone`, `check_in`, `check_out`, `room_type`, `adults`, `children` and `requests`. The block provides the dates and
-    /// the room type that a row lacks. Guests with an address are mailed their confirmation. A list with an error changes nothing.
+    /// `email`, `phone`, `check_in`, `check_out` or `nights`, `room_type`, `adults` or `guests`, `children` and `requests`. Headings are
+    /// recognised as in an import of reservations. The block provides the dates and the room type that a row lacks. Guests with an address are mailed their confirmation. A list with an error changes nothing.
     #[oai(
         path = "/hotels/:hotel_id/blocks/:block_id/rooming-list",
         method = "post",
@@ -299,16 +315,27 @@ impl Api {
         let call = caller.call();
         let hotel = self.0.call(&call, GetHotel { hotel }).await?;
         // Only its staff gets a file parsed.
-        self.0.call(&call, GetBlock { hotel: hotel.id, block }).await?;
-        let list = RoomingList { hotel: &hotel, block, text: &file.0.csv, locale: language::Locale::DEFAULT };
-        let outcome =
-            list.run(&self.0.client, &call, if dry_run.0 { Mode::DryRun } else { Mode::Import }).await;
-        let Outcome { bookings, errors, reservations } = outcome.map_err(api_types::failed)?;
+        let block = self.0.call(&call, GetBlock { hotel: hotel.id, block }).await?;
+        let (RoomingListFile { csv, file }, locale) = (file.0, language::Locale::DEFAULT);
+        let mut upload =
+            Upload::new(file.as_ref().map_or(0, String::len), locale, hotel.id, call.meter.as_ref());
+        let outcome = match table(csv, file, &mut upload).await {
+            Ok(table) => {
+                let list = RoomingList { hotel: &hotel, block: &block, table: &table, locale };
+                let mode = if dry_run.0 { Mode::DryRun } else { Mode::Import };
+                list.run(&self.0.client, &call, mode).await.map_err(api_types::failed)?
+            }
+            Err(error) => Outcome { errors: vec![error], ..Outcome::default() },
+        };
+        let Outcome { bookings, errors, reservations, notes, warnings, unread_columns, .. } = outcome;
         Ok(Json(RoomingListResult {
             imported: !reservations.is_empty(),
             created: (if reservations.is_empty() { bookings.len() } else { reservations.len() }) as u32,
             reservation_ids: reservations.into_iter().map(Id).collect(),
             errors: errors.into_iter().map(Into::into).collect(),
+            guesses: notes.into_iter().map(Into::into).collect(),
+            warnings: warnings.into_iter().map(Into::into).collect(),
+            unread_columns,
         }))
     }
 }

@@ -32,6 +32,8 @@ pub(crate) enum PageError {
     Unavailable(#[from] Unavailable),
     #[error("bad request")]
     BadRequest,
+    #[error("the request is too large")]
+    TooLarge,
     /// The number of seconds to wait.
     #[error("too many attempts")]
     TooManyRequests(u32),
@@ -59,6 +61,7 @@ impl PageError {
             }
             Self::Unavailable(_) => (503, "error-unavailable", "error-unavailable-text"),
             Self::BadRequest => (400, "error-request", "error-request-text"),
+            Self::TooLarge => (413, "error-too-large", "error-too-large-text"),
             Self::Internal(_) => (500, "error-internal", "error-internal-text"),
         }
     }

@@ -152,6 +152,7 @@ fn view<'a>(text: &'a str, request_id: Option<&'a str>, is_not_found: bool) -> M
 pub fn error_page(site: &Site, problem: &Problem, request_id: &str) -> String {
     let page_error = match problem.status().as_u16() {
         404 | 405 => PageError::NotFound,
+        413 => PageError::TooLarge,
         429 => PageError::TooManyRequests(60),
         503 | 504 => PageError::Unavailable(group::Unavailable::new(group::Why::Overloaded)),
         400..500 => PageError::BadRequest,
@@ -159,7 +160,9 @@ pub fn error_page(site: &Site, problem: &Problem, request_id: &str) -> String {
     };
     let (status, title, text) = page_error.message();
     let locale = Locale::DEFAULT;
-    let title = text!(locale, title);
+    // Only the problem knows the limit.
+    let limit = problem.detail_text().filter(|_| status == 413).map(|limit| format!(". {limit}"));
+    let title = text!(locale, title) + &limit.unwrap_or_default();
     let test = site.dependencies.bank.test;
     let frame = PageFrame { title: &title, lang: "en", direction: "ltr", test, ..PageFrame::default() };
     let view = Data::new(&view(text, (status >= 500).then_some(request_id), status == 404));

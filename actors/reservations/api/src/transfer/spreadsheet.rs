@@ -2,16 +2,17 @@
 
 use std::collections::BTreeMap;
 
-use api_types::{Body, id, scope};
-use domain::HotelId;
+use api_types::{Body, Id, id, scope};
+use contracts::reservations::BookingNumber;
+use domain::{HotelId, ReservationId};
 use edge::{ApiError, Json, SignedIn};
 use input::{Code, Faults, Input, Secret, Shape, Value};
 use language::Locale;
 use poem_openapi::param::Query as Parameter;
 use poem_openapi::{Object, OpenApi};
 use spreadsheets::file::Table;
-use spreadsheets::import::{self, Choices, Layout, Mode, RepeatedRows, Summary};
-use spreadsheets::{DateOrder, DecimalMark, LineError, Question, Upload};
+use spreadsheets::import::{self, Choices, Fate, Layout, Mode, RepeatedRows, Summary};
+use spreadsheets::{DateOrder, DecimalMark, LineError, Question, Sheet, Upload};
 
 use crate::{Shared, Tag};
 
@@ -86,15 +87,64 @@ struct ReservationImportResult {
     unread_columns: Vec<String>,
     /// The lines whose stays have overbooked a night.
     overbooked_lines: Vec<u64>,
+    /// What becomes of each line that has data.
+    line_results: Vec<ReservationImportLine>,
+}
+
+/// What becomes of a line of a file.
+#[derive(Debug, Object)]
+#[oai(skip_serializing_if_is_none)]
+struct ReservationImportLine {
+    /// The line of the file, from 1. Lines count on through the worksheets that are read.
+    line: u64,
+    /// The line as a person finds it: `3`, or `3 (Q2)` if several worksheets are read.
+    place: String,
+    /// `new`, `known` (the hotel has it already), `title` (also a total), `skipped` (by `values`) or `error`.
+    outcome: String,
+    /// Its reservation; the first, if it becomes several. A new one has none until it is imported.
+    reservation_id: Option<Id<ReservationId>>,
+    /// The number of that reservation.
+    booking_number: Option<String>,
+}
+
+impl ReservationImportLine {
+    fn new(sheet: &Sheet, line: u64, fate: Fate) -> Self {
+        Self {
+            line,
+            place: sheet.place(line),
+            outcome: fate.name().to_owned(),
+            reservation_id: fate.reservation().map(Id),
+            booking_number: fate.reservation().map(|id| BookingNumber::from(id).to_string()),
+        }
+    }
 }
 
 /// An assumption about a file.
 #[derive(Debug, Object)]
-struct ReservationImportGuess {
+pub(crate) struct ReservationImportGuess {
     /// The assumption, as a sentence.
     detail: String,
     /// The lines of the file that it is about; empty for all.
     line_numbers: Vec<u64>,
+}
+
+impl From<(String, Vec<u64>)> for ReservationImportGuess {
+    fn from((detail, line_numbers): (String, Vec<u64>)) -> Self {
+        Self { detail, line_numbers }
+    }
+}
+
+/// The table of a request, which has a text or a file in Base64.
+pub(crate) async fn table(
+    csv: Option<String>,
+    file: Option<String>,
+    upload: &mut Upload,
+) -> Result<Table, LineError> {
+    let Some(file) = file else { return Ok(Table { text: csv.unwrap_or_default(), guess: None }) };
+    let wrong =
+        |_| LineError { line: 1, column: "", detail: "`file` is not in Base64".to_owned(), question: None };
+    let bytes = data_encoding::BASE64_MIME.decode(file.as_bytes()).map_err(wrong)?;
+    spreadsheets::file::read_upload(bytes, upload).await
 }
 
 /// A reason why a file cannot be imported.
@@ -133,17 +183,7 @@ impl ReservationImport {
 
     /// Also returns [`Table::guess`].
     async fn read(self, upload: &mut Upload) -> Result<(Layout, Option<String>), LineError> {
-        let wrong =
-            |detail: &str| LineError { line: 1, column: "", detail: detail.to_owned(), question: None };
-        let table = match self.file {
-            None => Table { text: self.csv.unwrap_or_default(), guess: None },
-            Some(file) => {
-                let bytes = data_encoding::BASE64_MIME
-                    .decode(file.as_bytes())
-                    .map_err(|_| wrong("`file` is not in Base64"))?;
-                spreadsheets::file::read_upload(bytes, upload).await?
-            }
-        };
+        let table = table(self.csv, self.file, upload).await?;
         let choices = Choices {
             columns: self.columns.unwrap_or_default(),
             values: self.values.unwrap_or_default(),
@@ -195,29 +235,31 @@ impl Api {
         let unkeyed = group::Call { key: None, keyed: None, ..call.clone() };
         let mut upload = Upload::new(file.0.bytes(), locale, hotel.id, call.meter.as_ref());
         let read = file.0.read(&mut upload).await;
-        let mut unread_columns = Vec::new();
-        let (guesses, summary) = match read {
+        let (mut unread_columns, mut line_results) = (Vec::new(), Vec::new());
+        let (guesses, summary): (Vec<String>, _) = match read {
             Ok((layout, guess)) => {
                 unread_columns = layout.unread_columns();
                 let summary = import::run(&self.0.client, &unkeyed, &hotel, &layout, &mut upload, mode)
                     .await
                     .map_err(api_types::failed)?;
+                let result =
+                    |(line, fate): (&u64, &Fate)| ReservationImportLine::new(&layout.sheet, *line, *fate);
+                line_results = summary.fates.iter().map(result).collect();
                 (guess.into_iter().chain(layout.guesses()).chain(summary.guesses(locale)).collect(), summary)
             }
             Err(error) => (Vec::new(), Summary { errors: vec![error], ..Summary::default() }),
         };
         let guesses = guesses.into_iter().map(|detail| (detail, Vec::new())).chain(summary.notes);
-        let sentence =
-            |(detail, line_numbers): (String, Vec<u64>)| ReservationImportGuess { detail, line_numbers };
         let result = ReservationImportResult {
             imported: !dry_run.0 && summary.errors.is_empty(),
             created: summary.created,
             unchanged: summary.unchanged,
             errors: summary.errors.into_iter().map(Into::into).collect(),
-            guesses: guesses.map(sentence).collect(),
-            warnings: summary.warnings.into_iter().map(sentence).collect(),
+            guesses: guesses.map(Into::into).collect(),
+            warnings: summary.warnings.into_iter().map(Into::into).collect(),
             unread_columns,
             overbooked_lines: summary.overbooked,
+            line_results,
         };
         if !result.imported {
             return Ok(Json(result));

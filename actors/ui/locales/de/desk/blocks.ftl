@@ -71,9 +71,10 @@ desk-block-form-field-allotments-amount-hint = Leer: die Preise der Rate.
 
 desk-rooming-list = Zimmerliste
 desk-rooming-list-paste = Liste einfügen
-desk-rooming-list-upload = Oder CSV-Datei hochladen
+desk-rooming-list-upload = Oder Excel- oder CSV-Datei hochladen
 desk-rooming-list-hint = Ein Zimmer pro Zeile. Namen genügen. Für mehr beginnen Sie mit Überschriften: Name, E-Mail, Telefon, Anreise, Abreise, Zimmertyp, Erwachsene, Kinder, Wünsche.
-desk-rooming-list-unreadable = Diese Datei ist nicht lesbar. Speichern Sie sie als „CSV UTF-8“, oder fügen Sie ihre Zeilen ein.
+desk-rooming-list-unreadable = Die Liste ist nicht lesbar: { $why }
+desk-rooming-list-unread = Diese Spalten werden nicht gelesen:
 desk-rooming-list-not-booked = Solange eine Zeile einen Fehler hat, wird nichts gebucht
 desk-rooming-list-error = Zeile { $line }: { $why }
 desk-rooming-list-book =

@@ -71,9 +71,10 @@ desk-block-form-field-allotments-amount-hint = Empty: the rate's prices.
 
 desk-rooming-list = Rooming list
 desk-rooming-list-paste = Paste the list
-desk-rooming-list-upload = Or upload a CSV file
+desk-rooming-list-upload = Or upload an Excel or CSV file
 desk-rooming-list-hint = One room on each line. Names are enough. For more, begin with headings: Name, Email, Phone, Arrival, Departure, Room type, Adults, Children, Requests.
-desk-rooming-list-unreadable = This file cannot be read. Save it as “CSV UTF-8”, or paste its rows.
+desk-rooming-list-unreadable = The list cannot be read: { $why }
+desk-rooming-list-unread = These columns are not read:
 desk-rooming-list-not-booked = Nothing is booked while a line has an error
 desk-rooming-list-error = Line { $line }: { $why }
 desk-rooming-list-book =

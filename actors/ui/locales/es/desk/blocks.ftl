@@ -69,9 +69,10 @@ desk-block-form-field-allotments-amount-hint = Vacío: los precios de la tarifa.
 
 desk-rooming-list = Rooming list
 desk-rooming-list-paste = Pegue la lista
-desk-rooming-list-upload = O suba un archivo CSV
+desk-rooming-list-upload = O suba un archivo Excel o CSV
 desk-rooming-list-hint = Una habitación por línea. Bastan los nombres. Para más datos, empiece con encabezados: Nombre, Correo, Teléfono, Llegada, Salida, Tipo de habitación, Adultos, Niños, Peticiones.
-desk-rooming-list-unreadable = No se puede leer este archivo. Guárdelo como «CSV UTF-8» o pegue sus filas.
+desk-rooming-list-unreadable = No se puede leer la lista: { $why }
+desk-rooming-list-unread = Estas columnas no se leen:
 desk-rooming-list-not-booked = No se reserva nada mientras una línea tenga un error
 desk-rooming-list-error = Línea { $line }: { $why }
 desk-rooming-list-book = Reservar { $rooms ->

@@ -69,9 +69,10 @@ desk-block-form-field-allotments-amount-hint = Vide : les prix du tarif.
 
 desk-rooming-list = Rooming list
 desk-rooming-list-paste = Collez la liste
-desk-rooming-list-upload = Ou chargez un fichier CSV
+desk-rooming-list-upload = Ou chargez un fichier Excel ou CSV
 desk-rooming-list-hint = Une chambre par ligne. Les noms suffisent. Pour en dire plus, commencez par des en-têtes : Nom, E-mail, Téléphone, Arrivée, Départ, Type de chambre, Adultes, Enfants, Demandes.
-desk-rooming-list-unreadable = Ce fichier est illisible. Enregistrez-le en « CSV UTF-8 », ou collez ses lignes.
+desk-rooming-list-unreadable = La liste est illisible : { $why }
+desk-rooming-list-unread = Ces colonnes ne sont pas lues :
 desk-rooming-list-not-booked = Rien n’est réservé tant qu’une ligne contient une erreur
 desk-rooming-list-error = Ligne { $line } : { $why }
 desk-rooming-list-book = Réserver { $rooms ->

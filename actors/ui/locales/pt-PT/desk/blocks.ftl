@@ -69,9 +69,10 @@ desk-block-form-field-allotments-amount-hint = Em branco: os preços da tarifa.
 
 desk-rooming-list = Rooming list
 desk-rooming-list-paste = Cole a lista
-desk-rooming-list-upload = Ou carregue um ficheiro CSV
+desk-rooming-list-upload = Ou carregue um ficheiro Excel ou CSV
 desk-rooming-list-hint = Um quarto por linha. Bastam os nomes. Para mais dados, comece pelos cabeçalhos: Nome, E-mail, Telefone, Chegada, Partida, Tipo de quarto, Adultos, Crianças, Pedidos.
-desk-rooming-list-unreadable = Não é possível ler este ficheiro. Guarde-o como «CSV UTF-8» ou cole as linhas.
+desk-rooming-list-unreadable = Não é possível ler a lista: { $why }
+desk-rooming-list-unread = Estas colunas não são lidas:
 desk-rooming-list-not-booked = Nada é reservado enquanto houver uma linha com erro
 desk-rooming-list-error = Linha { $line }: { $why }
 desk-rooming-list-book = Reservar { $rooms ->

@@ -8,10 +8,12 @@ use input::Input;
 use poem::web::Multipart;
 use poem::{Response, handler};
 use serde::Serialize;
+use spreadsheets::Upload;
 use spreadsheets::import::Mode;
 use spreadsheets::rooming_list::{Outcome, RoomingList};
 
 use crate::desk::frame::Section;
+use crate::desk::import::with_lines;
 use crate::desk::words;
 use crate::kit::{Form, FormView, PageContext, PageError, Reviewed, download, template, text};
 
@@ -33,8 +35,11 @@ struct RoomingListPage<'a> {
     list: &'a str,
     reviewed: Reviewed,
     errors: Vec<String>,
+    notes: Vec<String>,
+    warnings: Vec<String>,
+    unread_columns: Vec<String>,
     /// Each booking with its line.
-    rows: Vec<(u64, BookForGuest)>,
+    rows: Vec<(String, BookForGuest)>,
 }
 
 template!(RoomingListPage<'_>, "desk/blocks/rooming-list.html");
@@ -49,9 +54,15 @@ pub(in crate::desk) async fn send(mut context: PageContext, parts: Multipart) ->
     let mut form = Form::<Pressed>::new(&context);
     let Pressed { book } = form.submitted(&context, &fields)?.ok_or(PageError::BadRequest)?;
     let (_, file) = files.pop().unwrap_or_default();
-    let Ok(list) = edge::text_file::decode(&file) else {
-        return Ok(context.redirect_failed(&href, "desk-rooming-list-unreadable"));
+    let mut upload = Upload::new(file.len(), locale, desk.hotel.id, desk.call.meter.as_ref());
+    let table = match spreadsheets::file::read_upload(file, &mut upload).await {
+        Ok(table) => table,
+        Err(error) => {
+            let why = text!(locale, "desk-rooming-list-unreadable", why = &error.detail);
+            return Ok(context.redirect_with(&href, "failed", why));
+        }
     };
+    let list = table.text.as_str();
     // Browsers change the line breaks of a field.
     let reviewed =
         fields.reviewed(&list.split(['\r', '\n']).filter(|line| !line.is_empty()).collect::<Vec<_>>());
@@ -60,9 +71,9 @@ pub(in crate::desk) async fn send(mut context: PageContext, parts: Multipart) ->
     // A second post is recognised by its list. Its command differs, because the guests of the first are then in the way.
     let keyed = call.key.map(|_| KeyedRequest::new(protocol::codec::hash128(&[list.as_bytes()]) as u64));
     let call = Call { deadline: tokio::time::Instant::now() + TIMEOUT, keyed, ..call };
-    let rooming_list = RoomingList { hotel: &desk.hotel, block: block.id, text: &list, locale };
+    let rooming_list = RoomingList { hotel: &desk.hotel, block: &block, table: &table, locale };
     let result = rooming_list.run(context.client(), &call, mode).await;
-    let Outcome { bookings, errors, reservations } = match result {
+    let Outcome { bookings, errors, reservations, notes, warnings, unread_columns, sheet } = match result {
         Err(Failure::Refused(refusal)) => {
             let why = words::refusal(&context, &refusal);
             return Ok(context.redirect_with(&href, "failed", why));
@@ -77,16 +88,19 @@ pub(in crate::desk) async fn send(mut context: PageContext, parts: Multipart) ->
         return Ok(context.redirect_with(&href, "", done));
     }
     let errors = errors.iter().map(|error| {
-        text!(locale, "desk-rooming-list-error", line = error.line.to_string(), why = &error.detail)
+        text!(locale, "desk-rooming-list-error", line = sheet.place(error.line), why = &error.detail)
     });
     let page = RoomingListPage {
         href,
         name: &block.details.name,
         form: form.view(),
-        list: &list,
+        list,
         reviewed,
         errors: errors.collect(),
-        rows: bookings,
+        notes: with_lines(locale, &sheet, &notes),
+        warnings: with_lines(locale, &sheet, &warnings),
+        unread_columns,
+        rows: bookings.into_iter().map(|(line, booking)| (sheet.place(line), booking)).collect(),
     };
     desk.show(&mut context, Section::Blocks, &text!(locale, "desk-rooming-list"), &page)
 }

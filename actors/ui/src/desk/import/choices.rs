@@ -8,7 +8,7 @@ use serde::Serialize;
 use spreadsheets::import::{
     Choices, Layout, NEW, RepeatedRows, SKIP, STATUSES, Summary, payment_titles, status_title,
 };
-use spreadsheets::{COLUMNS, Column, DateOrder, DecimalMark, LineError, Question};
+use spreadsheets::{COLUMNS, Column, DateOrder, DecimalMark, LineError, Question, Sheet};
 
 use crate::kit::form::Choice;
 use crate::kit::{Locale, text};
@@ -85,6 +85,7 @@ pub(super) struct ImportSelect {
 struct Builder<'a> {
     locale: Locale,
     hotel: &'a Hotel,
+    sheet: &'a Sheet,
     errors: &'a [LineError],
     selects: ImportSelects,
 }
@@ -92,7 +93,7 @@ struct Builder<'a> {
 impl ImportSelects {
     pub fn new(locale: Locale, hotel: &Hotel, layout: &Layout, summary: &Summary) -> Self {
         let Layout { sheet, choices, .. } = layout;
-        let mut builder = Builder { locale, hotel, errors: &summary.errors, selects: Self::default() };
+        let mut builder = Builder { locale, hotel, sheet, errors: &summary.errors, selects: Self::default() };
         for column in COLUMNS {
             let name = column.name;
             let heading = layout.heading(column.name);
@@ -146,7 +147,7 @@ impl Builder<'_> {
             if error.question.as_ref() != Some(question) {
                 return text!(self.locale, "desk-import-default-hint");
             }
-            text!(self.locale, "desk-import-error", place = error.line.to_string(), why = &error.detail)
+            text!(self.locale, "desk-import-error", place = self.sheet.place(error.line), why = &error.detail)
         });
         let list = match (&hint, question, chosen) {
             (Some(_), ..) => &mut self.selects.open,
@@ -236,7 +237,7 @@ impl Builder<'_> {
                 countries.sort_by_cached_key(|country| language::folded(&country.label));
                 countries
             }
-            // A row that resembles a portal's booking.
+            // A row that resembles a booking.
             "reference" => {
                 let same = Choice::new(SKIP, text!(locale, "desk-inbox-same"));
                 return vec![same, Choice::new(NEW, text!(locale, "desk-inbox-other"))];

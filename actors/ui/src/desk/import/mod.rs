@@ -2,17 +2,18 @@
 
 mod choices;
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
-use contracts::reservations::{ExternalReservation, GetNightAudit};
+use contracts::reservations::{BookingNumber, ExternalReservation, GetNightAudit};
 use contracts::scope;
 use domain::{Date, Money};
 use group::Call;
 use poem::web::Multipart;
 use poem::{Response, handler};
 use serde::Serialize;
-use spreadsheets::import::{self, Mode, ROWS_MAX, Summary, some_lines};
-use spreadsheets::{Column, LineError, Upload};
+use spreadsheets::import::{self, Mode, ROWS_MAX, Summary};
+use spreadsheets::{Column, LineError, Sheet, Upload};
 
 use self::choices::{ImportAnswers, ImportSelects};
 use super::frame::{Desk, Section};
@@ -20,8 +21,7 @@ use crate::kit::{Form, FormView, Locale, PageContext, PageError, Reviewed, downl
 
 /// How long the import of a file may take.
 const TIMEOUT: Duration = Duration::from_secs(25);
-/// The reservations and the errors that the preview shows.
-const RESERVATIONS_SHOWN: usize = 10;
+/// The errors that the preview shows.
 const ERRORS_SHOWN: usize = 50;
 /// The text of the file comes back with the answers, in a request of at most a mebibyte.
 const TEXT_BYTES_MAX: usize = 900_000;
@@ -38,6 +38,15 @@ struct ImportPage<'a> {
 template!(ImportPage<'_>, "desk/import.html");
 
 #[derive(Serialize)]
+struct ImportDonePage<'a> {
+    done: String,
+    tone: &'static str,
+    lines: Vec<ImportedLine<'a>>,
+}
+
+template!(ImportDonePage<'_>, "desk/import-done.html");
+
+#[derive(Serialize)]
 struct ImportPreview<'a> {
     text: &'a str,
     selects: ImportSelects,
@@ -45,15 +54,24 @@ struct ImportPreview<'a> {
     notes: Vec<String>,
     warnings: Vec<String>,
     unread_columns: Vec<String>,
-    rows: Vec<ImportedStay<'a>>,
+    lines: Vec<ImportedLine<'a>>,
     created: u32,
     unchanged: u32,
     is_ready: bool,
 }
 
 #[derive(Serialize)]
+struct ImportedLine<'a> {
+    place: String,
+    fate: String,
+    /// The address and the number of its reservation.
+    booking: Option<(String, String)>,
+    /// The first line of a booking has all.
+    stays: Vec<ImportedStay<'a>>,
+}
+
+#[derive(Serialize)]
 struct ImportedStay<'a> {
-    line: u64,
     source: &'a str,
     number: &'a str,
     name: &'a str,
@@ -94,12 +112,15 @@ pub(super) async fn upload(mut context: PageContext, parts: Multipart) -> Result
             return page(&mut context, &desk, vec![text!(locale, "desk-import-too-large")], None);
         }
         Ok(read) => read,
-        Err(error) => return page(&mut context, &desk, vec![error_text(locale, &error)], None),
+        Err(error) => {
+            return page(&mut context, &desk, vec![error_text(locale, &Sheet::default(), &error)], None);
+        }
     };
     let was_shown = file_name.is_empty() && fields.reviewed(&answers.answers).is_same;
     let mode = if answers.import && was_shown { Mode::Import } else { Mode::DryRun };
     let call = Call { deadline: tokio::time::Instant::now() + TIMEOUT, ..desk.call.clone() };
     let summary = import::run(context.client(), &call, &desk.hotel, &layout, &mut sent, mode).await?;
+    let lines = lines(locale, &desk, &layout.sheet, &summary);
     if mode == Mode::Import && summary.errors.is_empty() {
         // If the form is posted twice, the second import finds the reservations of the first.
         let count = summary.created + summary.unchanged.saturating_sub(answers.known);
@@ -114,29 +135,30 @@ pub(super) async fn upload(mut context: PageContext, parts: Multipart) -> Result
             true => ("heed", format!(" {}", text!(locale, "desk-import-overbooked"))),
         };
         let done = text!(locale, "desk-import-done", reservations = reservations, warning = warning);
-        return Ok(context.redirect_with(&desk.href("/chart"), tone, done));
+        let title = text!(locale, "desk-import-reservations");
+        return desk.show(&mut context, Section::Hotel, &title, &ImportDonePage { done, tone, lines });
     }
-    let shown = summary.reservations.iter().take(RESERVATIONS_SHOWN);
     let selects = ImportSelects::new(locale, &desk.hotel, &layout, &summary);
     let preview = ImportPreview {
         text: &table.text,
         reviewed: fields.reviewed(&selects.answers),
         selects,
-        notes: table.guess.iter().cloned().chain(notes(locale, &summary)).collect(),
-        warnings: summary
-            .warnings
-            .iter()
-            .map(|(warning, lines)| with_lines(locale, warning, lines))
-            .collect(),
+        notes: table.guess.iter().cloned().chain(notes(locale, &layout.sheet, &summary)).collect(),
+        warnings: with_lines(locale, &layout.sheet, &summary.warnings),
         unread_columns: layout.unread_columns(),
-        rows: shown.flat_map(|(line, reservation)| stays(locale, &desk, *line, reservation)).collect(),
+        lines,
         created: summary.created,
         unchanged: summary.unchanged,
         is_ready: summary.errors.is_empty() && summary.created > 0,
     };
     let has_questions = !preview.selects.open.is_empty();
     let errors = summary.errors.iter().filter(|error| error.question.is_none() || !has_questions);
-    page(&mut context, &desk, errors.map(|error| error_text(locale, error)).collect(), Some(preview))
+    page(
+        &mut context,
+        &desk,
+        errors.map(|error| error_text(locale, &layout.sheet, error)).collect(),
+        Some(preview),
+    )
 }
 
 fn page(
@@ -158,38 +180,56 @@ fn page(
     desk.show(context, Section::Hotel, &title, &page)
 }
 
-fn error_text(locale: Locale, error: &LineError) -> String {
+fn error_text(locale: Locale, sheet: &Sheet, error: &LineError) -> String {
     let column =
         Column::named(error.column).map(|column| format!(", {}", column.title(locale))).unwrap_or_default();
-    text!(locale, "desk-import-error", place = format!("{}{column}", error.line), why = &error.detail)
+    text!(locale, "desk-import-error", place = sheet.place(error.line) + &column, why = &error.detail)
 }
 
-fn with_lines(locale: Locale, note: &str, lines: &[u64]) -> String {
-    match lines.len() {
-        0 => note.to_owned(),
-        count => text!(locale, "desk-import-note", note = note, count = count, lines = some_lines(lines)),
-    }
+/// Each note as a sentence that names its lines.
+pub(super) fn with_lines(locale: Locale, sheet: &Sheet, notes: &BTreeMap<String, Vec<u64>>) -> Vec<String> {
+    let sentence = |(note, lines): (&String, &Vec<u64>)| match lines.len() {
+        0 => note.clone(),
+        count => text!(
+            locale,
+            "desk-import-note",
+            note = note.as_str(),
+            count = count,
+            lines = sheet.places(lines)
+        ),
+    };
+    notes.iter().map(sentence).collect()
 }
 
-fn notes(locale: Locale, summary: &Summary) -> Vec<String> {
+fn notes(locale: Locale, sheet: &Sheet, summary: &Summary) -> Vec<String> {
     let countries = summary.meanings.iter().filter(|((column, _), _)| *column == "country");
     let countries: Vec<_> = countries.map(|((_, name), code)| format!("{name} → {code}")).collect();
     let countries = (!countries.is_empty())
         .then(|| text!(locale, "desk-import-countries", countries = countries.join(", ")));
-    summary.notes.iter().map(|(note, lines)| with_lines(locale, note, lines)).chain(countries).collect()
+    with_lines(locale, sheet, &summary.notes).into_iter().chain(countries).collect()
 }
 
-fn stays<'a>(
-    locale: Locale,
-    desk: &'a Desk,
-    line: u64,
-    reservation: &'a ExternalReservation,
-) -> Vec<ImportedStay<'a>> {
+fn lines<'a>(locale: Locale, desk: &'a Desk, sheet: &Sheet, summary: &'a Summary) -> Vec<ImportedLine<'a>> {
+    let mut all = BTreeMap::<u64, Vec<_>>::new();
+    for (line, reservation) in &summary.reservations {
+        all.entry(*line).or_default().extend(stays(locale, desk, reservation));
+    }
+    let lines = summary.fates.iter().map(|(line, fate)| ImportedLine {
+        place: sheet.place(*line),
+        fate: fate.title(locale),
+        booking: fate
+            .reservation()
+            .map(|id| (desk.href(&format!("/bookings/{id}")), BookingNumber::from(id).to_string())),
+        stays: all.remove(line).unwrap_or_default(),
+    });
+    lines.collect()
+}
+
+fn stays<'a>(locale: Locale, desk: &'a Desk, reservation: &'a ExternalReservation) -> Vec<ImportedStay<'a>> {
     let (source, number) = reservation.source.external_id().unwrap_or_default();
     let country = reservation.country.as_deref().and_then(|code| language::country(locale, code));
     let money = |amount| Money::new(amount, desk.hotel.currency);
     let rows = reservation.stays.iter().enumerate().map(|(nth, stay)| ImportedStay {
-        line,
         source,
         number,
         name: stay.guest_name.as_deref().unwrap_or(&reservation.guest.name),
