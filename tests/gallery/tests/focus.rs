@@ -35,6 +35,8 @@ async fn a_booking_and_its_cancellation_are_announced_once() {
 async fn a_change_is_announced_with_its_payment() {
     let site = Site::start().await;
     let booking = site.reservation(site.book(Status::Confirmed).await).await;
+    // Payments are ordered by their time.
+    site.tick().await;
     let (mut browser, _) = with_link(&site, booking.id).await;
     let later = booking.dates().check_out().plus_days(1);
     let page = open(&mut browser, &format!("/bookings/{}/change?check_out={later}", booking.id)).await;
