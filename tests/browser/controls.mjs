@@ -42,6 +42,15 @@ export async function controls() {
   const check = async () => assert.deepEqual(await page.evaluate(otherControls), []);
   const [header, folio, dialog] = [page.locator(".booking-top"), page.locator("#folio"), page.getByRole("dialog")];
   const shows = (text) => dialog.locator(".preview", { hasText: text }).waitFor();
+  // Until the preview of an input arrives, there is neither a result nor a button to press.
+  async function waitsForPreview(field, value, name) {
+    const { promise: checked, resolve } = Promise.withResolvers();
+    await page.route("**/bookings/**", (route) => checked.then(() => route.continue()), { times: 1 });
+    await field.fill(value);
+    assert(await dialog.getByRole("button", { name, exact: true }).isDisabled(), name);
+    assert(await dialog.locator(".preview").getByText("Bill total").isHidden(), name);
+    resolve();
+  }
   await page.goto(`${desk}/rooms`);
   await page.getByLabel("New numbers for Triple").fill("1-4");
   await press(/^Add to Triple/);
@@ -73,14 +82,25 @@ export async function controls() {
     await button.and(page.locator(":focus")).waitFor();
   }
 
+  // The rooms of a move are described for its nights.
+  await choose(page.locator("#stay-1"), "Move");
+  const taken = await dialog.locator("option", { hasText: "taken on" }).first().textContent();
+  await dialog.getByLabel("From the night of").fill(inDays(3));
+  await dialog.locator("option", { hasText: taken }).waitFor({ state: "detached", timeout: 10_000 });
+  await press("Close", dialog);
+
   await choose(header, "Cancel the booking");
   await dialog.getByLabel(/^Other amount/).fill("35");
   await shows("Bill total €35.00");
   await shoot(page, "controls-cancel");
+  await waitsForPreview(dialog.getByLabel(/^Other amount/), "3", "Cancel the booking");
+  await shows("Bill total €3.00");
   await press("Close", dialog);
 
   await choose(folio, "Give a discount");
-  await dialog.getByLabel("Or in percent").fill("10");
+  await dialog.getByLabel("Or in percent").fill("1");
+  await shows("Bill total €594.00");
+  await waitsForPreview(dialog.getByLabel("Or in percent"), "10", "Post the discount");
   await shows("Bill total €540.00 · €540.00 to pay (− €60.00)");
   await shoot(page, "controls-discount");
   // A colleague posts a line after the preview. The dialog then shows the new result.
@@ -118,7 +138,11 @@ export async function controls() {
   await press("Close", dialog);
 
   // With payments and an invoice, and in the panel.
+  await page.getByLabel("Amount received").fill("5");
   await press(/^Beer/);
+  await notice(page, "Beer (€4.50) was posted for Room");
+  assert.equal(await page.getByLabel("Amount received").inputValue(), "5");
+  await page.reload();
   await press("Paid with the card terminal");
   await choose(page.locator("#invoices"), "Write an invoice");
   await dialog.getByLabel("Street").fill("Kai 1");

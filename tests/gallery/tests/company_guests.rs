@@ -1,7 +1,7 @@
 //! A company pays the rooms, and the guest of each room pays the rest.
 
 use contracts::reservations::{
-    CheckIn, CompanyDetails, CreateCompany, NewLine, Payer, PostLine, Reservation, StayStatus,
+    CheckIn, CheckOut, CompanyDetails, CreateCompany, NewLine, Payer, PostLine, Reservation, StayStatus,
 };
 
 use crate::desk_booking::open;
@@ -72,4 +72,44 @@ async fn the_booker_pays_for_a_single_room_unless_it_is_for_somebody_else() {
         let booking = with_beers(&mut FrontDesk::start().await, 1, name).await;
         assert_eq!(payers_of_beers(&booking), [payer]);
     }
+}
+
+#[tokio::test]
+async fn the_last_guest_is_not_asked_for_the_debt_of_a_colleague() {
+    let mut desk = FrontDesk::start().await;
+    let booking = with_beers(&mut desk, 2, "Ann Able\nBob Baker").await;
+    desk.advance(booking.dates().check_out(), 7).await;
+    desk.site.as_administrator(CheckOut { stay: Some(1), ..CheckOut::all(booking.id) }).await;
+
+    let tab = desk.open(&booking, "?payer=guest-2").await;
+    let own = format!(">{} is still to pay.", euros(booking.due_from(Payer::Guest(2))));
+    assert_has(part(&tab, "<tr id=\"stay-2\">", "</tr>"), &own);
+    let paid = desk.submit(&tab.body, "/payments?payer=guest-2", &[("method", "cash")]).await;
+    assert!(!paid.has("is still to pay"), "{}", paid.body);
+}
+
+#[tokio::test]
+async fn a_check_out_invoices_nobody_who_has_left_before() {
+    let mut desk = FrontDesk::start().await;
+    let booking = with_beers(&mut desk, 3, "Ann Able\nBob Baker\nCy Cole").await;
+    desk.advance(booking.dates().check_out(), 7).await;
+    desk.site.as_administrator(CheckOut { stay: Some(1), ..CheckOut::all(booking.id) }).await;
+
+    let tab = desk.open(&booking, "?payer=guest-2").await;
+    let paid = desk.submit(&tab.body, "/payments?payer=guest-2", &[("method", "cash")]).await;
+    let row = part(&paid, "<tr id=\"stay-2\">", "</tr>");
+    let page = desk.submit(row, "/check-out", &[("action", "with-invoice")]).await;
+    let after = desk.site.reservation(booking.id).await;
+    let invoiced: Vec<_> = after.valid_invoices().map(|one| after.payer_of_invoice(one)).collect();
+    assert_eq!(invoiced, [Payer::Guest(2)]);
+    assert_has(&page.body, "?payer=guest-2\" aria-current");
+}
+
+#[tokio::test]
+async fn a_booking_is_not_in_house_while_none_of_its_rooms_is() {
+    let mut desk = FrontDesk::start().await;
+    let id = desk.party.id;
+    desk.site.as_administrator(CheckIn { stay: Some(1), ..CheckIn::all(id) }).await;
+    desk.site.as_administrator(CheckOut { stay: Some(1), ..CheckOut::all(id) }).await;
+    assert_has(part(&desk.open_party("").await, "<h1>", "</h1>"), ">Expected<");
 }

@@ -177,3 +177,53 @@ async fn a_booking_and_a_room_are_reinstated_until_the_time_of_check_out() {
         assert!(!desk.open(booking, "").await.has("/reinstate"));
     }
 }
+
+#[tokio::test]
+async fn a_discount_and_a_fee_are_saved_only_as_they_were_previewed() {
+    let mut desk = FrontDesk::start().await;
+    let booking = desk.book("nights=2", &[("payment", "cash")]).await;
+    for (form, ending, field) in [("", "/post/discount", "percent"), ("/cancel", "/cancel", "amount")] {
+        let page = desk.open(&booking, form).await;
+        let before = desk.bill(&booking).await;
+        let typed = |value, last| [(field, value), ("keep", "other"), last];
+        let shown = desk.submit(&page.body, ending, &typed("10", ("refresh", "1"))).await;
+        let digest = shown.body.split("name=\"reviewed\" value=\"").nth(1).unwrap_or_default();
+        let reviewed = ("reviewed", digest.split('"').next().unwrap());
+        let refused = desk.submit(&page.body, ending, &typed("50", reviewed)).await;
+        assert_eq!(desk.bill(&booking).await, before, "{ending}");
+        assert_has(&refused.body, "Nothing was saved");
+        desk.submit(&page.body, ending, &typed("10", reviewed)).await;
+        assert_has(&shown.body, &format!("Bill total {}", euros(desk.bill(&booking).await)));
+    }
+}
+
+#[tokio::test]
+async fn a_refund_and_a_void_show_the_balance_first_and_report_the_bill() {
+    let mut desk = FrontDesk::start().await;
+    for (ending, typed, discount) in [
+        ("/refunds", ("beyond_credit", "due_again"), false),
+        ("/refunds", ("beyond_credit", "discount"), true),
+        ("/payments/void", ("reason", "Not paid"), false),
+    ] {
+        let booking = desk.book("nights=1", &[("payment", "cash")]).await;
+        let page = desk.open(&booking, "").await;
+        let typed = [typed, ("amount", "20"), ("payment_method", "cash")];
+        let shown = desk.submit(&page.body, ending, &[&typed[..], &[("refresh", "1")]].concat()).await;
+        let done = desk.submit(&page.body, ending, &typed).await;
+        let [old, new] =
+            [booking.clone(), desk.site.reservation(booking.id).await].map(|one| one.folio.balance());
+        assert_has(&shown.body, &format!("{} → {}", euros(old), euros(new)));
+        assert_has(&done.body, &format!(". Bill total {}", euros(desk.bill(&booking).await)));
+        assert_eq!([shown, done].map(|page| page.has("discount of €20.00")), [discount; 2]);
+    }
+}
+
+#[tokio::test]
+async fn the_undo_of_a_no_show_says_what_the_bill_comes_to() {
+    let mut desk = FrontDesk::start().await;
+    let booking = desk.book("nights=2", &[]).await;
+    let page = desk.open(&booking, "").await;
+    let page = desk.submit(&page.body, "/no-show", &[]).await;
+    let page = desk.submit(&page.body, "/undo", &[]).await;
+    assert_has(&page.body, &format!("“Expected” again. Bill total {}", euros(desk.bill(&booking).await)));
+}
