@@ -73,7 +73,7 @@ async fn read_hotel(context: &PageContext, call: &Call, hotel: &Hotel, role: Hot
             HotelWork {
                 awaited: arrivals().filter(|stay| stay.occupant.status == StayStatus::Expected).count(),
                 arrivals: arrivals().count(),
-                tasks: others.count_with(context, &day.audit),
+                tasks: others.count_with(context, hotel, &day.audit),
             }
         });
         is_incomplete = work.is_none() || others.is_incomplete;

@@ -6,7 +6,7 @@ use contracts::channels::{ConnectionState, GetConnection};
 use contracts::payments::{FindingDetails, GetHotelBank, ListHotelFindings};
 use contracts::reservations::{AuditTask, Day, NightAudit, Nights, Overbooking};
 use contracts::{HotelRole, scope};
-use domain::{Date, HotelId, RoomTypeId};
+use domain::{Date, Hotel, HotelId, RoomType};
 use group::{Call, Client, Failure};
 use serde::Serialize;
 use tokio::time::Instant;
@@ -83,7 +83,7 @@ impl OtherTasks {
     }
 
     /// The number of all tasks of the hotel.
-    pub fn count_with(&self, context: &PageContext, audit: &NightAudit) -> usize {
+    pub fn count_with(&self, context: &PageContext, hotel: &Hotel, audit: &NightAudit) -> usize {
         audit.tasks.iter().filter(|(task, id, _)| !day_rows::is_repeated(audit, *task, *id)).count()
             + audit.faults as usize
             + audit.waiting_messages as usize
@@ -92,10 +92,7 @@ impl OtherTasks {
             + audit.feed_tasks.chunk_by(|one, next| one.feed == next.feed).count()
             + self.findings.len()
             + usize::from(audit.loss.is_some())
-            + usize::from(audit.untaxed_from.is_some())
-            + audit.missing_doors.len()
-            + audit.online_sales.room_types.iter().filter(|(_, tried)| tried.unavailable.is_some()).count()
-            + usize::from(!nights_at_limit(context, audit).is_empty())
+            + sales_obstacles(context, hotel, audit).len()
             + usize::from(!audit.surge.is_empty())
             + usize::from(self.has_failing_stripe)
             + usize::from(self.has_failing_connection)
@@ -109,9 +106,6 @@ pub(super) struct Tasks {
     #[serde(flatten)]
     others: OtherTasks,
     loss: Option<Checklist>,
-    untaxed_from: Option<Date>,
-    /// Each room type that sells more rooms than it has numbered: its name, and the two numbers.
-    missing_doors: Vec<(String, u32, u32)>,
     sales_obstacles: Vec<SalesObstacle>,
     /// The number of bookings in a surge.
     surge: usize,
@@ -152,10 +146,6 @@ pub(super) async fn view(lists: &Lists<'_>, day: &Day, others: OtherTasks) -> Re
         None => None,
     };
     let of_kinds = KINDS.into_iter().map(|kind| lists.of_tasks(day, kind));
-    let missing_doors = |&(id, doors): &(RoomTypeId, u32)| {
-        let room_type = desk.hotel.room_types.iter().find(|one| one.id == id)?;
-        Some((room_type.name.clone(), room_type.rooms, doors))
-    };
     let period = |(first, nights): (Overbooking, Nights)| OverbookedPeriod {
         nights: words::nights(context, nights),
         room_type: desk.room_type_name(first.room_type).to_owned(),
@@ -171,22 +161,9 @@ pub(super) async fn view(lists: &Lists<'_>, day: &Day, others: OtherTasks) -> Re
             is_out_of_order: status.room.outage_on(desk.today).is_some(),
         })
     });
-    let locale = context.locale;
-    let on_sale = audit.online_sales.room_types.iter();
-    let unsold = on_sale.filter_map(|&(id, tried)| {
-        SalesObstacle::unsold(locale, &desk.hotel, "setup-check-unsold", desk.room_type_name(id), tried)
-    });
-    let nights = nights_at_limit(context, audit);
-    let at_limit = nights.first().map(|first| {
-        let text =
-            text!(locale, "desk-share-reached", count = nights.len(), first = format::day(locale, *first));
-        SalesObstacle::without_card(context, &desk.hotel, text)
-    });
     Ok(Tasks {
-        sales_obstacles: unsold.chain(at_limit).collect(),
-        count: others.count_with(context, audit),
-        untaxed_from: audit.untaxed_from,
-        missing_doors: audit.missing_doors.iter().filter_map(missing_doors).collect(),
+        sales_obstacles: sales_obstacles(context, &desk.hotel, audit),
+        count: others.count_with(context, &desk.hotel, audit),
         loss,
         surge: audit.surge.len(),
         waiting_messages: audit.waiting_messages,
@@ -200,10 +177,32 @@ pub(super) async fn view(lists: &Lists<'_>, day: &Day, others: OtherTasks) -> Re
     })
 }
 
-/// A hotel that takes cards can ask each guest for one. That is a decision, and no task.
-fn nights_at_limit<'a>(context: &PageContext, audit: &'a NightAudit) -> &'a [Date] {
-    let is_meant = audit.online_sales.unguaranteed_rooms_max == Some(0) && context.site.has_bank();
-    if is_meant { &[] } else { &audit.online_sales.nights_at_limit }
+/// The tasks about the settings.
+fn sales_obstacles(context: &PageContext, hotel: &Hotel, audit: &NightAudit) -> Vec<SalesObstacle> {
+    let (locale, sales) = (context.locale, &audit.online_sales);
+    let mut all =
+        Vec::from_iter(audit.untaxed_from.map(|night| SalesObstacle::untaxed(locale, hotel, night)));
+    for RoomType { id, name, rooms, .. } in &hotel.room_types {
+        for (_, tried) in sales.room_types.iter().filter(|(one, _)| one == id) {
+            all.extend(SalesObstacle::unsold(locale, hotel, "setup-check-unsold", name, *tried));
+        }
+        for (_, doors) in audit.missing_doors.iter().filter(|(one, _)| one == id) {
+            let text = text!(locale, "desk-missing-doors", name = name, rooms = *rooms, doors = *doors);
+            all.push(SalesObstacle::new(
+                text,
+                "settings-room-types",
+                &format!("/desk/{}/hotel/room-types", hotel.id),
+            ));
+        }
+    }
+    // A hotel that takes cards can ask each guest for one. That is a decision, and no task.
+    let is_meant = sales.unguaranteed_rooms_max == Some(0) && context.site.has_bank();
+    if let Some(first) = sales.nights_at_limit.first().filter(|_| !is_meant) {
+        let (count, first) = (sales.nights_at_limit.len(), format::day(locale, *first));
+        let text = text!(locale, "desk-share-reached", count = count, first = first);
+        all.push(SalesObstacle::without_card(context, hotel, text));
+    }
+    all
 }
 
 /// Consecutive nights that lack the same rooms are one task.

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::payments::GetHotelBank;
 use contracts::reservations::{Deposit, GetNightAudit, OnlineSales, TriedStay, Unavailable};
-use domain::{Hotel, RatePlan, RoomType, WayToPay};
+use domain::{Date, Hotel, RatePlan, RoomType, WayToPay};
 use group::Call;
 use serde::Serialize;
 
@@ -56,8 +56,13 @@ pub(crate) struct SalesObstacle {
 }
 
 impl SalesObstacle {
-    fn new(text: String, remedy: &'static str, href: &str) -> Self {
+    pub fn new(text: String, remedy: &'static str, href: &str) -> Self {
         Self { text, remedy, href: href.to_owned(), needs_administrator: href.starts_with("/operate") }
+    }
+
+    pub fn untaxed(locale: Locale, hotel: &Hotel, night: Date) -> Self {
+        let text = text!(locale, "desk-untaxed", date = format::day(locale, night));
+        Self::new(text, "settings-taxes", &format!("/desk/{}/hotel/taxes", hotel.id))
     }
 
     /// The message `key` about the room type with this name, with the reason why the stay that was tried is not offered, if it is not.
@@ -152,8 +157,7 @@ impl Readiness {
         }
         let desk = format!("/desk/{}", hotel.id);
         if let Some(night) = hotel.untaxed_from(format::today_in(context.hotel_now, &hotel.time_zone)) {
-            let why = text!(locale, "desk-untaxed", date = format::day(locale, night));
-            check.fail(why, "settings-taxes", &format!("{desk}/hotel/taxes"));
+            check.add(Verdict::NotReady, SalesObstacle::untaxed(locale, hotel, night));
         }
         if context.client().call(&context.anonymous(), GetHotelBank { hotel: hotel.id }).await?.is_failing {
             check.fail(text!(locale, "desk-problem-bank"), "settings-stripe", &format!("{desk}/stripe"));
