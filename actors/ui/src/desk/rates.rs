@@ -62,12 +62,11 @@ template!(RatesPage<'_>, "desk/rates.html");
 struct RoomRates<'a> {
     id: String,
     name: &'a str,
-    edited: bool,
     has_rules: bool,
     nights: Vec<RateNight>,
     /// The rooms that blocks keep on each night; empty if they keep none.
     blocked: Vec<u32>,
-    plans: Vec<PlanPrices<'a>>,
+    plans: Vec<(&'a str, Vec<PlanPrice>)>,
 }
 
 #[derive(Serialize)]
@@ -78,12 +77,6 @@ struct RateNight {
     entry: Night,
     new_rooms: bool,
     new_rules: bool,
-}
-
-#[derive(Serialize)]
-struct PlanPrices<'a> {
-    name: &'a str,
-    prices: Vec<PlanPrice>,
 }
 
 #[derive(Serialize)]
@@ -160,15 +153,10 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
     let mut rooms = Vec::new();
     let in_blocks = client.call(&desk.call, GetBlockedRooms { hotel, nights }).await?;
     for (one, calendar) in on_sale.iter().zip(join_all(read).await) {
-        let edited = room.is_some_and(|room| room.id == one.id);
         let has_blocks = in_blocks.keys().any(|(room_type, _)| *room_type == one.id);
         let blocked = nights.each().map(|night| in_blocks.get(&(one.id, night)).copied().unwrap_or(0));
         let blocked = blocked.filter(|_| has_blocks).collect();
-        rooms.push(RoomRates {
-            edited,
-            blocked,
-            ..room_rates(&context, &desk, one, &calendar?, edit.as_ref())
-        });
+        rooms.push(RoomRates { blocked, ..room_rates(&context, &desk, one, &calendar?, edit.as_ref()) });
     }
     let page = RatesPage {
         from,
@@ -256,7 +244,7 @@ fn room_rates<'a>(
                 restrictions: own,
             }
         });
-        PlanPrices { name: &plan.name, prices: prices.collect() }
+        (plan.name.as_str(), prices.collect())
     });
     let nights: Vec<_> = nights.collect();
     let has_rules = nights.iter().any(|RateNight { entry, new_rules, .. }| {
@@ -265,7 +253,6 @@ fn room_rates<'a>(
     RoomRates {
         id: room.id.to_string(),
         name: &room.name,
-        edited: false,
         has_rules,
         nights,
         blocked: Vec::new(),

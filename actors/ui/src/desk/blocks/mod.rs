@@ -102,7 +102,8 @@ struct BlockPage<'a> {
     facts: Vec<String>,
     entries: Vec<String>,
     nights: Vec<Date>,
-    grid: Vec<GridRow<'a>>,
+    /// Each room type with the rooms that are picked up on each night, and those of the block.
+    grid: Vec<(&'a str, Vec<(u32, u32)>)>,
     link: String,
     code: &'a str,
     /// `None` if it takes no bookings.
@@ -112,13 +113,6 @@ struct BlockPage<'a> {
 }
 
 template!(BlockPage<'_>, "desk/blocks/block.html");
-
-#[derive(Serialize)]
-struct GridRow<'a> {
-    name: &'a str,
-    /// The rooms that are picked up on each night, and those of the block.
-    nights: Vec<(u32, u32)>,
-}
 
 #[derive(Serialize)]
 struct PickUpRow {
@@ -158,7 +152,7 @@ pub(super) async fn show(mut context: PageContext, fields: Fields) -> Result<Res
         let count = |counts: &RoomNights, night: Date| counts.get(&(*id, night)).copied().unwrap_or(0);
         let nights: Vec<_> =
             stay.nights().map(|night| (count(&block.picked_up, night), count(&rooms, night))).collect();
-        nights.iter().any(|night| *night != (0, 0)).then_some(GridRow { name, nights })
+        nights.iter().any(|night| *night != (0, 0)).then_some((name.as_str(), nights))
     });
     let from = stay.check_in().max(desk.today);
     let until = stay.check_out();

@@ -16,14 +16,8 @@ pub(crate) struct BankChange {
     open: u64,
     ended: u64,
     demo_hotels: u64,
-    shown: Vec<BookingRow>,
-}
-
-#[derive(Serialize)]
-struct BookingRow {
-    guest: String,
-    href: String,
-    stay: StayDates,
+    /// The guest, the address and the stay of the first open ones.
+    shown: Vec<(String, String, StayDates)>,
 }
 
 impl BankChange {
@@ -40,10 +34,8 @@ impl BankChange {
         let is_live = mode == BankMode::Live;
         let is_test = mode.is_test();
         let demo_hotels = if is_test { 0 } else { demo_hotels };
-        let row = |booking: &TestBooking| BookingRow {
-            guest: booking.guest_name.clone(),
-            href: format!("/desk/{}/bookings/{}", booking.hotel, booking.id),
-            stay: booking.stay,
+        let row = |one: &TestBooking| {
+            (one.guest_name.clone(), format!("/desk/{}/bookings/{}", one.hotel, one.id), one.stay)
         };
         let shown = shards.iter().flat_map(|shard| &shard.shown).take(TEST_BOOKINGS_SHOWN).map(row).collect();
         let is_harmless =

@@ -28,15 +28,10 @@ pub(crate) struct Settings {
     passed: Option<String>,
     /// Shown instead of the fields.
     bank_change: Option<BankChange>,
-    previews: Vec<Preview>,
+    /// The title and the HTML of each legal text.
+    previews: Vec<(String, String)>,
     mode: &'static str,
     webhook_url: String,
-}
-
-#[derive(Serialize)]
-struct Preview {
-    title: String,
-    html: String,
 }
 
 /// The buttons besides the one that saves.
@@ -179,7 +174,7 @@ impl SettingsRequest<'_> {
         });
         let previews = texts.map(|field| {
             let article = Article::new(&field.value);
-            Preview { title: article.title.unwrap_or_else(|| format!("/{}", field.name)), html: article.html }
+            (article.title.unwrap_or_else(|| format!("/{}", field.name)), article.html)
         });
         Outcome::Shown(Box::new(Settings {
             title: text!(self.context.locale, title),
