@@ -28,7 +28,6 @@ async fn a_new_period_in_the_past_is_a_question_and_a_stored_one_is_not() {
     let page = desk(&mut staff, "/hotel/seasons").await;
     let summer = [
         ("seasons.0.name", "Summer"),
-        ("seasons.0.weekdays", "monday"),
         ("seasons.0.valid_from", "2024-06-01"),
         ("seasons.0.valid_until", "2024-08-31"),
     ];
@@ -53,11 +52,7 @@ async fn a_tourist_tax_and_a_restriction_in_the_past_are_questions_too() {
         ("tourist_taxes.0.due", "at_hotel"),
         ("tourist_taxes.0.valid_until", "2024-08-31"),
     ];
-    let restriction = [
-        ("restrictions.0.min_stay", "3"),
-        ("restrictions.0.weekdays", "monday"),
-        ("restrictions.0.valid_until", "2024-08-31"),
-    ];
+    let restriction = [("restrictions.0.min_stay", "3"), ("restrictions.0.valid_until", "2024-08-31")];
     for (subject, typed) in [("taxes", &tax[..]), (&*plan, &restriction[..])] {
         let page = desk(&mut staff, &format!("/hotel/{subject}")).await;
         let asked = save(&mut staff, &page, subject, typed).await;
