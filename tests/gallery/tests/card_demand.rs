@@ -79,7 +79,8 @@ async fn the_hotels_page_asks_for_the_card_on_the_nights_that_have_reached_the_s
     submit(&mut browser, &page.body, "/confirm", &[("code", &mailed_code(&site, GUEST[1].1))]).await;
     let page = open(&mut site.browser(), &path).await;
     assert!(page.has("card as guarantee") && !page.has("Pay at the hotel"), "{}", page.body);
-    let later = format!("{path}?check_in=2025-03-20&check_out=2025-03-22");
+    // From the day of her departure.
+    let later = format!("{path}?check_in=2025-03-23&check_out=2025-03-25");
     assert!(open(&mut site.browser(), &later).await.has("Pay at the hotel"));
 }
 
