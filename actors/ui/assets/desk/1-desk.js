@@ -16,7 +16,6 @@ function announce(message, next) {
 // The dialogs of actions (booking/controls.html). Most are in the page. One more shows any form that is a page of its own.
 const dialogs = (() => {
   const frame = document.getElementById("dialog");
-  const confirmation = (dialog) => dialog.querySelector("[hx-post].preview ~ .js-only > button");
 
   // A menu gives way to what its entry opens, and its button gets the focus back afterwards.
   function leave(entry) {
@@ -81,15 +80,21 @@ const dialogs = (() => {
     open(dialog, button);
   });
 
-  // The button waits for the preview of the latest input.
+  // Until the preview of the latest input arrives, the older one is hidden and the button waits. The server checks this too.
   let isStale = false;
-  const hold = (target, disabled) => {
-    const dialog = target.closest("dialog.action"), button = dialog && confirmation(dialog);
-    if (button && window.htmx) button.disabled = disabled;
+  const hold = (target, waits) => {
+    const form = target.closest("form"), result = form?.querySelector("[hx-post].preview");
+    if (!result || !window.htmx) return;
+    result.classList.toggle("is-stale", waits);
+    [...form.querySelectorAll("button")].at(-1).disabled = waits;
   };
   document.addEventListener("input", ({ target }) => { isStale = true; hold(target, true); });
   document.addEventListener("htmx:beforeRequest", ({ target }) => { isStale = false; hold(target, true); });
-  document.addEventListener("htmx:afterRequest", ({ target }) => hold(target, isStale));
+  document.addEventListener("htmx:afterRequest", ({ target, detail }) => {
+    // Only the digest of an older result stays, so that the server refuses the form.
+    if (!detail.successful && target.matches(".preview")) for (const line of target.querySelectorAll("p")) line.remove();
+    hold(target, isStale);
+  });
 
   frame?.addEventListener("submit", (event) => {
     if (event.submitter?.matches("[data-leave]") || "plain" in event.target.dataset) return;

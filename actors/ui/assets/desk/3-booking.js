@@ -40,6 +40,8 @@
     const places = near.filter(Boolean).map((element) => [keyOf(element), element.getBoundingClientRect().top]);
     const fields = all(root, ":is(input, select, textarea)[id]").filter((field) => field.form !== sent || "keep" in field.dataset);
     const typed = fields.map((field) => [field.id, initial(field), field.value]).filter(([, before, value]) => value !== before);
+    // An article changes the proposed payment, but not the amount that the same payer has handed over.
+    const paysTo = (sent?.matches(".articles") && root.querySelector(".take-payment")?.getAttribute("action")) ?? false;
     const unfolded = all(root, "details[open]").filter((details) => !details.closest("dialog")).map((details) => keyOf(details.firstElementChild));
     const tab = root.querySelector(".anchor-tabs > [aria-current]")?.hash, { scrollTop } = scroller(root);
     const { scrollTop: linesTop, childElementCount: count } = root.querySelector("#bill-lines") ?? {};
@@ -48,7 +50,7 @@
       for (const key of unfolded) find(root, key)?.parentElement.setAttribute("open", "");
       for (const [id, before, value] of typed) {
         const field = find(root, id);
-        if (field && initial(field) === before) field.value = value;
+        if (field && (initial(field) === before || field.closest(".take-payment")?.getAttribute("action") === paysTo)) field.value = value;
       }
       const lines = root.querySelector("#bill-lines");
       if (lines) lines.scrollTop = sent && lines.childElementCount > count ? lines.scrollHeight : linesTop;

@@ -139,18 +139,19 @@ pub(super) async fn act(Posted(opened): Posted) -> Result<Response, PageError> {
     let done = done.trim_end_matches('&');
     match result {
         Ok(reservation) if action == WITH_INVOICE => {
-            final_invoice::issue(&Opened { reservation, ..opened }, done).await
+            let payers = final_invoice::payers(&opened, &due(&opened, DeskAction::CheckOut, stay));
+            let payers: Vec<_> = payers.into_keys().collect();
+            final_invoice::issue(&Opened { reservation, ..opened }, &payers, stay, done).await
         }
         Ok(_) => Ok(opened.redirect(done)),
         Err(refusal) => Ok(opened.redirect_with(&back, "failed", words::refusal(context, &refusal))),
     }
 }
 
-/// The payer to ask at a check-out: a guest who leaves and has to pay, or else the first other one who has.
+/// The payer to ask at a check-out: a guest who leaves and has to pay, or else the booker.
 fn debtor(reservation: &Reservation, leaving: &[&Stay]) -> Payer {
-    let own = leaving.iter().map(|stay| Payer::Guest(stay.number));
-    let mut payers = own.chain(reservation.totals_by_payer().into_keys());
-    payers.find(|payer| reservation.due_from(*payer) > 0).unwrap_or_default()
+    let mut guests = leaving.iter().map(|stay| Payer::Guest(stay.number));
+    guests.find(|payer| reservation.due_from(*payer) > 0).unwrap_or_default()
 }
 
 /// The name of an action in routes and forms.
@@ -210,9 +211,9 @@ pub(super) fn reversible(Opened { desk, reservation, .. }: &Opened, stay: &Stay)
     (date == desk.today && reservation.booker.erased_at.is_none()).then_some(action)
 }
 
-/// The reasons to hesitate before an action. The last guests to leave are asked for the whole balance, and others for their own.
+/// The reasons to hesitate before an action. Guests who leave are asked for their own balance, and the last ones for the booker's too.
 pub(super) fn warnings(
-    Opened { context, reservation, .. }: &Opened,
+    opened @ Opened { context, reservation, .. }: &Opened,
     action: DeskAction,
     stays: &[&Stay],
     doors: &RoomSelection,
@@ -224,13 +225,16 @@ pub(super) fn warnings(
         warnings.dedup();
     } else if action == DeskAction::CheckOut && !stays.is_empty() {
         let is_last = reservation.stays.iter().all(|stay| stay.state.has_ended() || stays.contains(&stay));
-        let is_own = |payer: Payer| stays.iter().any(|stay| payer == Payer::Guest(stay.number));
-        let own: i64 =
-            reservation.folio.lines.iter().filter(|line| is_own(line.payer)).map(|line| line.amount).sum();
+        let own: i64 = stays.iter().map(|stay| reservation.due_from(Payer::Guest(stay.number))).sum();
+        let of_booker = if is_last { reservation.due_from(Payer::Booker) } else { 0 };
         let unpaid =
-            if is_last { reservation.due_from_guest() } else { own.min(reservation.due_from_guest()) };
-        let amount = format::amount(context.locale, unpaid, reservation.currency);
-        warnings.extend((unpaid > 0).then(|| text!(context.locale, "desk-still-to-pay", due = amount)));
+            |due| (due > 0).then(|| text!(context.locale, "desk-still-to-pay", due = opened.price(due)));
+        if stays.len() == reservation.stays.len() {
+            return Vec::from_iter(unpaid(own + of_booker));
+        }
+        let booker = words::subject(context.locale, reservation, None, &[]);
+        warnings
+            .extend(unpaid(own).into_iter().chain(unpaid(of_booker).map(|text| format!("{booker}: {text}"))));
     }
     warnings
 }

@@ -42,7 +42,12 @@ pub(super) fn status_of(locale: Locale, reservation: &Reservation) -> (String, &
     if reservation.open_option().is_some() {
         return (text!(locale, "desk-option"), "heed");
     }
-    status(locale, reservation.status())
+    let is_empty = reservation.stays.iter().all(|stay| stay.state.status() != StayStatus::InHouse);
+    match reservation.status() {
+        // Some rooms have left, and the others have not come yet.
+        Status::CheckedIn if is_empty => status(locale, Status::Confirmed),
+        other => status(locale, other),
+    }
 }
 
 /// The same for a stay.

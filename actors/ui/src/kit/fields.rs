@@ -17,7 +17,7 @@ pub(crate) struct Reviewed {
     /// The request comes from a preview of the same values, so they may be saved.
     pub is_same: bool,
     /// It comes from a preview of other values.
-    is_edited: bool,
+    pub is_edited: bool,
 }
 
 impl Fields {

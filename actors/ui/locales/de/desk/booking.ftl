@@ -352,6 +352,7 @@ desk-tourist-tax-remitted = Das Portal zieht die Kurtaxe ein und führt sie ab.
 desk-articles-not-posted = Nicht gebucht:
 desk-beyond-credit = Der Teil über dem Guthaben von { $credit }
 desk-without-credit = Der Gast hat kein Guthaben. Diese Erstattung
+desk-refund-discount = Ein Rabatt von { $amount } senkt den Preis.
 desk-beyond-discount = ist Kulanz und senkt den Preis
 desk-beyond-due-again = ist vom Gast erneut zu zahlen
 desk-refund-unexplained = Im Stripe-Dashboard wurden { $amount } mehr erstattet, als der Gast an Guthaben hatte. Dieser Betrag

@@ -348,6 +348,7 @@ desk-tourist-tax-remitted = The portal collects the tourist tax and pays it to t
 desk-articles-not-posted = Not posted:
 desk-beyond-credit = The part beyond the credit of { $credit }
 desk-without-credit = The guest has no credit, so this refund
+desk-refund-discount = A discount of { $amount } lowers the price.
 desk-beyond-discount = is goodwill, and lowers the price
 desk-beyond-due-again = is to be paid again by the guest
 desk-refund-unexplained = { $amount } more than the guest’s credit was refunded in Stripe’s dashboard. This amount

@@ -346,6 +346,7 @@ desk-tourist-tax-remitted = El portal cobra la tasa turística y la ingresa a la
 desk-articles-not-posted = Sin cargar:
 desk-beyond-credit = La parte que supera el saldo a favor de { $credit }
 desk-without-credit = El huésped no tiene saldo a favor, así que este reembolso
+desk-refund-discount = Un descuento de { $amount } reduce el precio.
 desk-beyond-discount = es una atención comercial y reduce el precio
 desk-beyond-due-again = vuelve a ser deuda del huésped
 desk-refund-unexplained = En el Dashboard de Stripe se reembolsaron { $amount } más que el saldo a favor del huésped. Este importe

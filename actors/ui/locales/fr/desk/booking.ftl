@@ -346,6 +346,7 @@ desk-tourist-tax-remitted = La plateforme collecte la taxe de séjour et la reve
 desk-articles-not-posted = Non imputé :
 desk-beyond-credit = La part au-delà du crédit de { $credit }
 desk-without-credit = Le client n’a pas de crédit, donc ce remboursement
+desk-refund-discount = Une remise de { $amount } réduit le prix.
 desk-beyond-discount = est un geste commercial et réduit le prix
 desk-beyond-due-again = est à repayer par le client
 desk-refund-unexplained = Un remboursement dans le Dashboard Stripe a dépassé de { $amount } le crédit du client. Ce montant

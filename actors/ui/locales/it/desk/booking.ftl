@@ -346,6 +346,7 @@ desk-tourist-tax-remitted = Il portale riscuote l’imposta di soggiorno e la ve
 desk-articles-not-posted = Non addebitati:
 desk-beyond-credit = La parte oltre il credito di { $credit }
 desk-without-credit = L’ospite non ha credito, quindi questo rimborso
+desk-refund-discount = Uno sconto di { $amount } riduce il prezzo.
 desk-beyond-discount = è una cortesia e riduce il prezzo
 desk-beyond-due-again = torna a carico dell’ospite
 desk-refund-unexplained = Nella dashboard di Stripe sono stati rimborsati { $amount } oltre il credito dell’ospite. Questo importo

@@ -346,6 +346,7 @@ desk-tourist-tax-remitted = O portal cobra a taxa turística e entrega-a à enti
 desk-articles-not-posted = Não lançado:
 desk-beyond-credit = A parte que excede o crédito de { $credit }
 desk-without-credit = O hóspede não tem crédito, pelo que este reembolso
+desk-refund-discount = Um desconto de { $amount } reduz o preço.
 desk-beyond-discount = é uma cortesia e reduz o preço
 desk-beyond-due-again = volta a ficar a cargo do hóspede
 desk-refund-unexplained = O reembolso no painel da Stripe excedeu em { $amount } o crédito do hóspede. Este valor

@@ -10,7 +10,7 @@ use serde::Serialize;
 
 use super::{Link, MinorUnits, Opened, summary};
 use crate::desk::words;
-use crate::kit::{Form, FormView, PageError, or_refusal, template, text};
+use crate::kit::{Form, FormView, PageError, Reviewed, or_refusal, template, text};
 
 #[derive(Clone, Input)]
 struct Cancellation {
@@ -38,6 +38,8 @@ struct CancelPage {
     form: FormView,
     /// The results without a fee, with that of the policy, and with another amount if one is typed.
     results: Vec<String>,
+    /// Of the other amount, since the other results do not depend on what is typed.
+    reviewed: Reviewed,
     /// The refund without a fee.
     refund: i64,
     fee: i64,
@@ -92,6 +94,7 @@ pub(super) async fn show(opened: Opened) -> Result<Response, PageError> {
         link,
         form: form.view(),
         results,
+        reviewed: opened.fields.reviewed(&form.value.amount),
         refund,
         fee,
         currency: reservation.currency,
@@ -130,6 +133,7 @@ async fn send(
     let kept = match (keep, amount) {
         (Keep::Nothing, None) => 0,
         (Keep::Fee, None) => fee,
+        (Keep::Other, Some(_)) if !opened.was_shown(form, &amount) => return Ok(None),
         (Keep::Other, Some(amount)) => amount,
         _ => {
             form.reject("/amount", text!(locale, "desk-other-amount-unclear"));

@@ -169,7 +169,8 @@ async fn split(opened: Opened) -> Result<Response, PageError> {
 
 #[handler]
 async fn reverse(Posted(opened): Posted) -> Result<Response, PageError> {
-    let reversal = opened.entered(&mut Form::<Reversal>::new(&opened.context))?;
+    // Only the reason is typed, which has no part in the preview.
+    let reversal = Form::<Reversal>::new(&opened.context).read(&opened.fields);
     let Reversal { line, why: ReasonInput { reason } } = reversal.ok_or(PageError::BadRequest)?;
     let back = opened.tab_href(opened.tab()?.payer);
     let expect = opened.shown_version();

@@ -49,31 +49,32 @@ pub(super) async fn notes(opened: &Opened) -> Result<InvoiceNotes, PageError> {
     })
 }
 
-/// The guests who have charges without an invoice, and no room once these stays have left, with the sums of these charges.
-pub(super) fn payers(opened: &Opened, leaving: &[&Stay]) -> BTreeMap<Payer, i64> {
+/// The guests of these stays, and the booker if they are the last to leave, with the sums of their charges that have no invoice.
+pub(in crate::desk) fn payers(opened: &Opened, leaving: &[&Stay]) -> BTreeMap<Payer, i64> {
     let Opened { desk, reservation, .. } = opened;
     if desk.hotel.invoicing.disabled || opened.is_erased() || reservation.has_outdated_invoice() {
         return BTreeMap::new();
     }
     let mut sums = reservation.uninvoiced_totals();
-    sums.retain(|payer, sum| {
-        let mut own =
-            reservation.stays.iter().filter(|stay| payer.stay().is_none_or(|own| own == stay.number));
-        *sum > 0
-            && payer.company().is_none()
-            && own.all(|stay| stay.state.has_ended() || leaving.contains(&stay))
-    });
+    let is_last = reservation.stays.iter().all(|stay| stay.state.has_ended() || leaving.contains(&stay));
+    let leaves = |payer: Payer| leaving.iter().any(|stay| payer == Payer::Guest(stay.number));
+    sums.retain(|payer, sum| *sum > 0 && (leaves(*payer) || (*payer == Payer::Booker && is_last)));
     sums
 }
 
-/// Issues the invoices of the guests who have left, and leads to `done`, an address of the booking with a query. After a refusal, it
-/// leads to the form for that invoice.
-pub(in crate::desk) async fn issue(opened: &Opened, done: &str) -> Result<Response, PageError> {
-    let payers: Vec<_> = payers(opened, &[]).into_keys().collect();
-    let Some(first) = payers.first() else { return Ok(opened.redirect(done)) };
+/// Issues the invoices of the [`payers`] after the check-out of one stay or of all, and leads to `done`, an address of the booking with a
+/// query. After a refusal, it leads to the form for that invoice.
+pub(in crate::desk) async fn issue(
+    opened: &Opened,
+    payers: &[Payer],
+    stay: Option<u16>,
+    done: &str,
+) -> Result<Response, PageError> {
+    let own = payers.iter().find(|payer| payer.stay() == stay);
+    let Some(first) = own.or(payers.first()) else { return Ok(opened.redirect(done)) };
     let done = format!("{done}&payer={first}");
     let failure = text!(opened.locale(), "desk-checked-out-without-invoice");
-    issue_to(opened, &payers, &done, Some(failure), false).await
+    issue_to(opened, payers, &done, Some(failure), false).await
 }
 
 /// The action of the task for a missing invoice, or of the button on the tab of one payer who has left. With `anyway`, staff has chosen
@@ -133,8 +134,10 @@ async fn issue_to(
             expect: None,
             as_bill,
         };
+        let whose =
+            if payers.len() > 1 { format!("{}: ", reservation.name_of_payer(payer)) } else { String::new() };
         match context.attempt(&desk.call, request).await? {
-            Ok(status) => notices.push(words::issued(context.locale, &status.invoice.content)),
+            Ok(status) => notices.push(whose + &words::issued(context.locale, &status.invoice.content)),
             Err(refusal) => _ = refused.get_or_insert((payer, words::refusal(context, &refusal))),
         }
     }

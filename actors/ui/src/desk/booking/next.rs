@@ -10,6 +10,12 @@ use crate::desk::actions::{self, Button};
 use crate::desk::words;
 use crate::kit::text;
 
+/// The events of the desk's actions, and of undoing them.
+const EVENTS: [TimelineEvent; 6] = {
+    use TimelineEvent::{CheckInUndone, CheckOutUndone, CheckedIn, CheckedOut, NoShow, NoShowUndone};
+    [CheckedIn, CheckedOut, NoShow, CheckInUndone, CheckOutUndone, NoShowUndone]
+};
+
 pub(in crate::desk) struct Actions<'a> {
     pub opened: &'a Opened,
     pub doors: &'a RoomSelection,
@@ -146,7 +152,10 @@ impl Actions<'_> {
     pub fn done(&self, stay: Option<u16>) -> Option<Done> {
         let locale = self.opened.locale();
         let reservation = &self.opened.reservation;
-        let entry = reservation.timeline.iter().rfind(|entry| entry.event != TimelineEvent::DepartedEarly)?;
+        // An action can record further events, such as the request for a payment that is due again.
+        let at = reservation.timeline.last()?.at;
+        let entry =
+            reservation.timeline.iter().rfind(|entry| entry.at == at && EVENTS.contains(&entry.event))?;
         let one =
             stay.or(entry.stay).map_or(Some(reservation.lead_stay()), |number| reservation.stay(number))?;
         let key = match entry.event {
@@ -156,12 +165,14 @@ impl Actions<'_> {
             }
             TimelineEvent::CheckedOut => "desk-check-out-done",
             TimelineEvent::NoShow => "desk-no-show-done",
-            TimelineEvent::CheckInUndone | TimelineEvent::CheckOutUndone | TimelineEvent::NoShowUndone => {
+            undone => {
                 let (status, _) = words::stay_status(locale, one.state.status());
-                let text = text!(locale, "desk-status-restored", name = self.name(stay), status = status);
+                let mut text = text!(locale, "desk-status-restored", name = self.name(stay), status = status);
+                if undone != TimelineEvent::CheckInUndone {
+                    text = format!("{text} {}.", self.opened.summary(reservation, 0));
+                }
                 return Some(Done { text, undo: None });
             }
-            _ => return None,
         };
         // After an action for some of the rooms, an undo for all would also undo earlier ones.
         let action = actions::reversible(self.opened, one).filter(|_| stay.is_some() || entry.stay.is_none());

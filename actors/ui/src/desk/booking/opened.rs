@@ -125,10 +125,33 @@ impl Opened {
         form.submitted(&self.context, &self.fields)
     }
 
-    /// The same, but a valid form has its value also if it asks for its [preview](super::preview).
+    /// The same for a form with a [preview](super::preview). It has its value also if it asks for that, and none if it was edited since.
     pub fn entered<T: Record + Clone>(&self, form: &mut Form<T>) -> Result<Option<T>, PageError> {
         let submitted = self.submitted(form)?;
-        Ok(if self.is_refresh() { form.read(&self.fields) } else { submitted })
+        if self.is_refresh() {
+            return Ok(form.read(&self.fields));
+        }
+        Ok(submitted.filter(|_| self.was_shown(form, &self.typed())))
+    }
+
+    /// The fields that a preview depends on, in an order that is the same for htmx and for the browser.
+    pub(super) fn typed(&self) -> Vec<(String, String)> {
+        let mut fields = self.fields.0.clone();
+        fields.retain(|(name, _)| !["refresh", "reviewed", "version"].contains(&name.as_str()));
+        fields.sort_by(|one, other| one.0.cmp(&other.0));
+        fields
+    }
+
+    /// Fails the form if its preview was one of other values.
+    pub(super) fn was_shown(&self, form: &mut FormState, values: &impl Serialize) -> bool {
+        let is_edited = self.fields.reviewed(values).is_edited;
+        if is_edited {
+            form.fail(
+                text!(self.locale(), "desk-nothing-saved"),
+                text!(self.locale(), "desk-result-differs"),
+            );
+        }
+        !is_edited
     }
 
     pub fn is_refresh(&self) -> bool {

@@ -274,8 +274,16 @@ async fn post_line(opened: Opened) -> Result<Response, PageError> {
     if let Some(command @ PostLine { stay, .. }) = command
         && let Some(posted) = opened.send(form, command).await?
     {
-        let payer = posted.reservation.folio.line(posted.number).map_or(tab.payer, |line| line.payer);
-        let done = opened.notice("desk-posted-to-folio", &posted.reservation, 0);
+        let line = posted.reservation.folio.line(posted.number);
+        let payer = line.map_or(tab.payer, |line| line.payer);
+        let mut done = opened.notice("desk-posted-to-folio", &posted.reservation, 0);
+        // An article has had no preview, and its payer may be another one than that of the tab.
+        if let Some(line) = line.filter(|_| kind == "extra")
+            && let Ok(bill) = Bill::read(&opened).await
+        {
+            let item = guest_texts::folio_text(context.locale, &line.item, line.amount);
+            done = format!("{item}, {}, {}: {done}", bill.price(line.amount), bill.name_of(payer));
+        }
         // The next article is usually for the same room.
         let back = match stay.filter(|_| kind == "extra" && payer.stay().is_none()) {
             Some(stay) => format!("{}?payer={payer}&post_to={stay}", opened.href()),

@@ -2,7 +2,7 @@
 
 use contracts::payment_input::RefundTerms;
 use contracts::payments::{HotelMethod, Payment, RequestRefund, SettleRefund};
-use contracts::reservations::{ExplainRefund, Reason, ReceivedPayment, RefundExplain};
+use contracts::reservations::{BeyondCredit, ExplainRefund, Reason, ReceivedPayment, RefundExplain};
 use domain::input::{MethodCode, PositiveAmount};
 use domain::{PaymentId, RefundId};
 use edge::post;
@@ -12,7 +12,7 @@ use serde::Serialize;
 use use_cases::payments::{PaymentError, RefundChoice};
 
 use super::bill::{Bill, MayBeTicked, Tab, numbers};
-use super::{Opened, Posted};
+use super::{Opened, Posted, preview};
 use crate::desk::methods::{self, method_name};
 use crate::kit::{Form, FormView, PageError, text};
 
@@ -125,7 +125,10 @@ async fn give_refund(opened: Opened) -> Result<Response, PageError> {
     let tab = opened.tab()?;
     let mut form = Form::<NewRefund>::new(context);
     let mut done = None;
-    let submitted = opened.submitted(&mut form)?;
+    let submitted = opened.entered(&mut form)?;
+    if opened.is_refresh() {
+        return preview::of_return(&opened, submitted.and_then(|refund| with_discount(&opened, &refund)));
+    }
     // Only the form of a card's refund has no method to choose.
     if opened.fields.has("payment_method") && form.typed("/payment_method").is_empty() {
         form.reject("/payment_method", text!(context.locale, "desk-choose-refund-method"));
@@ -145,9 +148,23 @@ async fn give_refund(opened: Opened) -> Result<Response, PageError> {
             Err(PaymentError::Reservations(failure)) => opened.outcome(&mut form, Err(failure))?,
             Err(PaymentError::Payments(failure)) => form.outcome(Err(failure))?,
         };
-        done = started.map(|_| text!(context.locale, "desk-amount-refunded", amount = opened.price(amount)));
+        if started.is_some() {
+            let refunded = text!(context.locale, "desk-amount-refunded", amount = opened.price(amount));
+            done = Some(opened.with_new_bill(refunded).await);
+        }
     }
     Ok(opened.back_to_tab(&tab, done, &form.value.payment.to_string(), &form))
+}
+
+/// The amount of a refund, and its part that is goodwill. `None` if it is too much, or if the choice for that part is missing.
+fn with_discount(Opened { reservation, .. }: &Opened, refund: &NewRefund) -> Option<(i64, i64)> {
+    let payment = reservation
+        .accepted_payments()
+        .find(|one| one.id == refund.payment && refund.amount <= one.left())?;
+    let beyond = (refund.amount - reservation.totals_of(payment.payer).credit).max(0);
+    let implied = (beyond == 0 || !refund.lines.is_empty()).then_some(BeyondCredit::Discount);
+    let is_goodwill = refund.terms.beyond_credit.or(implied)? == BeyondCredit::Discount;
+    Some((refund.amount, if is_goodwill { beyond } else { 0 }))
 }
 
 /// The method and the amount of a refund. The whole credit is rounded if it is paid out in cash.
@@ -192,11 +209,11 @@ async fn settle(Posted(opened): Posted) -> Result<Response, PageError> {
     }
     let request = SettleRefund { payment, refund, note, method, expect: None, checked: None };
     let settled = use_cases::payments::settle_refund(context.client(), &opened.desk.call, request).await;
-    report(&opened, &tab, settled, "desk-payout-recorded")
+    report(&opened, &tab, settled, "desk-payout-recorded").await
 }
 
 /// Returns to a tab, which shows the message `done` or the words of a refusal.
-pub(super) fn report(
+pub(super) async fn report(
     opened: &Opened,
     tab: &Tab,
     result: Result<(), PaymentError>,
@@ -204,7 +221,9 @@ pub(super) fn report(
 ) -> Result<Response, PageError> {
     let back = &opened.tab_href(tab.payer);
     match result {
-        Ok(()) => Ok(opened.redirect_with(back, "", text!(opened.locale(), done))),
+        Ok(()) => {
+            Ok(opened.redirect_with(back, "", opened.with_new_bill(text!(opened.locale(), done)).await))
+        }
         Err(PaymentError::Reservations(failure)) => opened.report_at(Err(failure), back),
         Err(PaymentError::Payments(failure)) => opened.report_at(Err(failure), back),
     }

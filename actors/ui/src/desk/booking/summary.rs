@@ -2,7 +2,9 @@
 //!
 //! A notice is made from the reply alone. When a form is posted again, the booking that the handler has read is already changed.
 
-use contracts::reservations::{FolioItem, GetRooms, Payer, Refusal, Reservation, State, Stay, StayState};
+use contracts::reservations::{
+    FolioItem, GetReservation, GetRooms, Payer, Refusal, Reservation, State, Stay, StayState,
+};
 use domain::{Date, RoomId};
 use group::Failure;
 
@@ -69,6 +71,25 @@ impl Opened {
     /// The message `done`, and the [summary](Self::summary).
     pub(super) fn notice(&self, done: &str, after: &Reservation, refund: i64) -> String {
         format!("{} {}.", text!(self.locale(), done), self.summary(after, refund))
+    }
+
+    /// The sentence for the discount of a refund.
+    pub(super) fn discount(&self, amount: i64) -> Option<String> {
+        (amount > 0).then(|| text!(self.locale(), "desk-refund-discount", amount = self.price(amount)))
+    }
+
+    /// Adds any discount and the summary to the notice of a command of `payments`, whose reply lacks the booking.
+    pub(super) async fn with_new_bill(&self, done: String) -> String {
+        // The change is made, so a failure to read the booking must not hide that.
+        let Ok(after) = self.call(GetReservation { reservation: self.reservation.id }).await else {
+            return done;
+        };
+        let discount = self.discount(bill_total(&self.reservation) - bill_total(&after));
+        format!(
+            "{} {}.",
+            [done].into_iter().chain(discount).collect::<Vec<_>>().join(" "),
+            self.summary(&after, 0)
+        )
     }
 
     /// A sentence for each time that guests who have a room in `before`, or were promised one, must leave it during their stay.

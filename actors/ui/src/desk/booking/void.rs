@@ -8,9 +8,8 @@ use input::Input;
 use poem::{Response, handler};
 use serde::Serialize;
 
-use super::Opened;
 use super::bill::Bill;
-use super::refunds;
+use super::{Opened, preview, refunds};
 use crate::desk::methods;
 use crate::kit::form::FormState;
 use crate::kit::{Form, FormView, PageError, format, text};
@@ -127,7 +126,12 @@ async fn next_count(bill: &Bill<'_>, voided: &Payment) -> Option<CashEntry> {
 #[handler]
 pub(super) async fn void_payment(opened: Opened) -> Result<Response, PageError> {
     let mut form = Form::<Void>::new(&opened.context);
-    let Some(Void { payment, reason }) = opened.submitted(&mut form)? else {
+    let submitted = opened.submitted(&mut form)?;
+    if opened.is_refresh() {
+        let payment = opened.reservation.accepted_payments().find(|one| one.id == form.value.payment);
+        return preview::of_return(&opened, payment.map(|payment| (payment.captured, 0)));
+    }
+    let Some(Void { payment, reason }) = submitted else {
         return Ok(opened.back_to_tab(&opened.tab()?, None, &format!("void-{}", form.value.payment), &form));
     };
     send(&opened, &form, VoidPayment { payment, reason, replace_with: None, expect: None }).await
@@ -153,5 +157,5 @@ async fn send(opened: &Opened, form: &FormState, request: VoidPayment) -> Result
     let done = if request.replace_with.is_some() { "desk-payment-replaced" } else { "desk-payment-voided" };
     let call = form.keyed(&opened.context, &opened.desk.call);
     let voided = use_cases::payments::void(opened.context.client(), &call, request).await;
-    refunds::report(opened, &tab, voided, done)
+    refunds::report(opened, &tab, voided, done).await
 }
