@@ -64,3 +64,4 @@ mod taxes;
 mod terms;
 mod today;
 mod unavailable;
+mod written_values;
