@@ -33,7 +33,7 @@ pub(crate) fn parse_amount(locale: Locale, text: &str, currency: Option<Currency
         '.' => (DecimalMark::Point, DecimalMark::Comma),
         _ => (DecimalMark::Comma, DecimalMark::Point),
     };
-    let read = |text: &str, mark| written::amount(text, currency, Some(mark).filter(|_| digits > 0));
+    let read = |text: &str, mark| written::amount(text, currency, (digits > 0).then_some(mark));
     match (read(text, own), read(text, other)) {
         // Probably thousands in another language, so it is not read as 1.20.
         (Ok(own), Ok(other)) if digits == 2 && own.exact().is_some() && own.floor < other.floor => {
