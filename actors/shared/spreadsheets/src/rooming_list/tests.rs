@@ -48,7 +48,7 @@ fn names_are_enough() {
     for head in ["", "Name\n", "Teilnehmer\n", "Quill wedding\n\nNAME\n"] {
         check(format!("{head}Lee, Ann\nGrand, Bo\nTotal\n"), both);
     }
-    check("Ada Quill\nGuest, Al", &["Ada Quill - - - 0[]", "Guest, Al - - - 0[]"]);
+    check("Ada Quill\nGuest, Bo", &["Ada Quill - - - 0[]", "Guest, Bo - - - 0[]"]);
     check("Name;Notes\nLee, Ann;late, cot, dog\nGrand, Bo", both);
     check(workbook(&[("List", "Ada Quill\nBen Rook")]), &["Ada Quill - - - 0[]", "Ben Rook - - - 0[]"]);
 }

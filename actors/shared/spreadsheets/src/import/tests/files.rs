@@ -68,7 +68,7 @@ fn all_worksheets_with_the_same_headings_are_read_and_the_others_are_named() {
     assert_eq!(stays(&read(sample("sheet-per-quarter.xlsx"))).len(), 4);
     let first = format!("{HEADINGS}\n{}", row(1, ""));
     let second = "Second quarter\n\nSTATUS,Remarks,Total,Adults,Room type,Departure,Arrival,Guest name,Booking number,Key\n\
-        ok,,90,1,Single,2027-04-02,2027-04-01,Ben Rook,B2,left";
+        ok,cot,90,1,Single,2027-04-02,2027-04-01,Ben Rook,B2,left";
     let sheets = [
         ("Prices", "Double,100"),
         ("Q1", first.as_str()),
