@@ -140,7 +140,7 @@ export async function controls() {
   // With payments and an invoice, and in the panel.
   await page.getByLabel("Amount received").fill("5");
   await press(/^Beer/);
-  await notice(page, /Beer, €4\.50, Room \d: Posted to the folio/);
+  await notice(page, "Beer, €4.50, Greta Group: Posted to the folio.");
   assert.equal(await page.getByLabel("Amount received").inputValue(), "5");
   await page.reload();
   await press("Paid with the card terminal");

@@ -105,10 +105,13 @@ pub(super) fn list(bill: &Bill<'_>, issued: &[InvoiceStatus]) -> Invoices {
     let own = issued.iter().filter(|status| status.payer == payer);
     let is_withheld = has_charges && !is_disabled && reservation.withheld_invoice(payer).is_some();
     let gap = if is_withheld { reservation.invoice_gap(&bill.desk.hotel) } else { None };
+    // A room that was cancelled is no longer among the stays.
+    let has_left = |number| reservation.stay(number).is_none_or(|stay| stay.state.has_ended());
+    let gone = reservation.stay_of_payer(payer).filter(|stay| has_left(stay.number));
     Invoices {
         issued: own.map(|status| invoices::row(&bill.context, &bill.desk, status)).collect(),
         can_issue: has_charges && !is_disabled && !bill.is_erased(),
-        is_due: payer.stay().is_some() && final_invoice::payers(bill, &[]).contains_key(&payer),
+        is_due: gone.is_some_and(|stay| final_invoice::payers(bill, &[stay]).contains_key(&payer)),
         is_outdated: reservation
             .outdated_invoices()
             .into_iter()
