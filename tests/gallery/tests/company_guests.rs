@@ -113,3 +113,14 @@ async fn a_booking_is_not_in_house_while_none_of_its_rooms_is() {
     desk.site.as_administrator(CheckOut { stay: Some(1), ..CheckOut::all(id) }).await;
     assert_has(part(&desk.open_party("").await, "<h1>", "</h1>"), ">Expected<");
 }
+
+#[tokio::test]
+async fn the_tape_chart_marks_only_the_guest_who_has_to_pay() {
+    let mut desk = FrontDesk::start().await;
+    let booking = with_beers(&mut desk, 2, "Ann Able\nBob Baker").await;
+    let chart = format!("{}/chart", desk.today);
+    let before = open(&mut desk.browser, &chart).await.body.matches(" owes").count();
+    let tab = desk.open(&booking, "?payer=guest-2").await;
+    desk.submit(&tab.body, "/payments?payer=guest-2", &[("method", "cash")]).await;
+    assert_eq!(open(&mut desk.browser, &chart).await.body.matches(" owes").count(), before - 1);
+}

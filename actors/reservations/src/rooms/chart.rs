@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::reservations::{
-    Bar, CHART_NIGHTS_MAX, Deadline, GetChartRows, GetTapeChart, InvalidField, Nights, Refusal, Reservation,
-    RoomStatus, TapeChart,
+    Bar, CHART_NIGHTS_MAX, Deadline, GetChartRows, GetTapeChart, InvalidField, Nights, Payer, Refusal,
+    Reservation, RoomStatus, TapeChart,
 };
 use domain::{HotelId, RoomId};
 use group::View;
@@ -79,6 +79,8 @@ fn chart(view: &View<'_>, rooms: Vec<RoomStatus>, rows: Vec<Row>, nights: Nights
     let bar = |((room_type, until, id, number), segment): Row| {
         let mut reservation = view.get(&RESERVATIONS, &id)?;
         let option_until = reservation.open_option();
+        let owes =
+            [Payer::Booker, Payer::Guest(number)].iter().any(|payer| reservation.totals_of(*payer).due > 0);
         let own_name = reservation
             .stays
             .iter_mut()
@@ -89,7 +91,7 @@ fn chart(view: &View<'_>, rooms: Vec<RoomStatus>, rows: Vec<Row>, nights: Nights
             version: reservation.version,
             stay: number,
             status: segment.status,
-            has_balance: option_until.is_none() && reservation.totals().due > 0,
+            has_balance: option_until.is_none() && owes,
             guest_name: own_name.unwrap_or(reservation.booker.guest.name),
             room_type,
             // The room of a past stay may have been removed since, or have another type.
