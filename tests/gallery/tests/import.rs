@@ -197,7 +197,7 @@ async fn the_preview_and_the_result_account_for_every_line() {
     for (page, text, count) in [
         (&preview, ">New</td>", 12),
         (&preview, "Left out: a title or a total", 2),
-        (&done, ">New <a href=", 12),
+        (&done, "<td> <a href=", 12),
         (&done, "Left out: a title or a total", 2),
         (&again, ">Here already <a href=", 12),
     ] {
