@@ -214,7 +214,7 @@ async fn a_refund_and_a_void_show_the_balance_first_and_report_the_bill() {
             [booking.clone(), desk.site.reservation(booking.id).await].map(|one| one.folio.balance());
         assert_has(&shown.body, &format!("{} → {}", euros(old), euros(new)));
         assert_has(&done.body, &format!(". Bill total {}", euros(desk.bill(&booking).await)));
-        assert_eq!([shown, done].map(|page| page.has("discount of €20.00")), [discount; 2]);
+        assert_eq!(shown.has("discount of €20.00"), discount);
     }
 }
 

@@ -4,7 +4,7 @@ use contracts::search::{AddReview, ModerateReview, ReviewText};
 use domain::{ReservationId, ReviewId};
 use protocol::Timestamp;
 
-use crate::desk_booking::{open, submit};
+use crate::desk_booking::open;
 use crate::going_live::owner;
 use crate::site::{Site, TODAY};
 
@@ -27,19 +27,4 @@ async fn a_review_that_waits_for_its_check_is_counted_at_its_hotel() {
     site.as_administrator(ModerateReview { review, rejected_because: None }).await;
     let page = open(&mut staff, &path).await;
     assert!(page.has("Thin walls") && !page.has("is waiting"), "{}", page.body);
-}
-
-#[tokio::test]
-async fn a_review_that_was_published_meanwhile_is_not_rejected_from_an_old_page() {
-    let site = Site::start().await;
-    let mut staff = owner(&site).await;
-    let (hotel, reservation, at) = (gallery::hotel(1), ReservationId(3), Timestamp::wall_clock());
-    let content =
-        ReviewText { rating: 4, title: String::new(), text: "Thin walls.".into(), author: "Ada".into() };
-    site.as_reservations(AddReview { reservation, hotel, stayed_until: TODAY, content, at }).await;
-    let old = open(&mut staff, "/desk/reviews").await.body;
-    assert!(submit(&mut staff, &old, "/desk/reviews", &[("publish", "1")]).await.has("has been published"));
-    let page = submit(&mut staff, &old, "/desk/reviews", &[("reason", "Not about the stay")]).await;
-    assert!(open(&mut staff, &format!("/desk/{hotel}/reviews")).await.has("Thin walls"));
-    assert!(page.has("has already been published or rejected"), "{}", page.body);
 }

@@ -104,12 +104,7 @@ pub(super) async fn pending(mut context: PageContext, fields: Fields) -> Result<
     let call = staff(&mut context).await?;
     let mut form = Form::new(&context);
     let empty = Form::new(&context);
-    let request = ListPendingReviews { after: context.unseal(&fields, "cursor"), limit: PAGE };
-    let page = context.find(&call, request).await?;
     if let Some(Decision { review, publish, reason }) = form.submitted(&context, &fields)? {
-        if page.reviews.iter().all(|waiting| waiting.id != review) {
-            return Ok(context.redirect_failed("/desk/reviews", "desk-review-decided"));
-        }
         let done = if publish { "desk-review-published" } else { "desk-review-rejected" };
         let request = ModerateReview { review, rejected_because: reason.filter(|_| !publish) };
         let result = context.client().call(&call, request).await;
@@ -117,6 +112,8 @@ pub(super) async fn pending(mut context: PageContext, fields: Fields) -> Result<
             return Ok(context.redirect("/desk/reviews"));
         }
     }
+    let request = ListPendingReviews { after: context.unseal(&fields, "cursor"), limit: PAGE };
+    let page = context.find(&call, request).await?;
     let list = list(&context, &page, fields.sealed("cursor"), |review| {
         if form.value.review == review.id { &form } else { &empty }.view_for(review.id)
     });

@@ -129,7 +129,10 @@ pub(super) async fn page(mut context: PageContext, fields: Fields) -> Result<Res
     let booking = &opened.reservation;
     let href = opened.href();
     let locale = context.locale;
-    let Some(due) = payable(booking) else { return Ok(context.redirect(&href)) };
+    let Some(due) = payable(booking) else {
+        // A form that is sent again leads to the report of its payment.
+        return Ok(context.redirect(&if posted.is_some() { format!("{href}/paying") } else { href }));
+    };
     // With the number of payments, because a form that is sent again must not pay another part.
     let expected = format!("{}_{}", booking.billing.payments.len(), due.amount);
     if let Some(form) = posted {

@@ -19,4 +19,3 @@ desk-reviews-pending = { $count ->
     [one] { $count } Bewertung wartet auf die Prüfung durch einen Administrator. Sie erscheint hier, sobald sie veröffentlicht ist.
    *[other] { $count } Bewertungen warten auf die Prüfung durch einen Administrator. Sie erscheinen hier, sobald sie veröffentlicht sind.
     }
-desk-review-decided = Diese Bewertung wurde bereits veröffentlicht oder abgelehnt und bleibt, wie sie ist.

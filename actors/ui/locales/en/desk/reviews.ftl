@@ -19,4 +19,3 @@ desk-reviews-pending = { $count ->
     [one] { $count } review is waiting for an administrator’s check. It appears here once it is published.
    *[other] { $count } reviews are waiting for an administrator’s check. They appear here once they are published.
     }
-desk-review-decided = This review has already been published or rejected, and stays as it is.

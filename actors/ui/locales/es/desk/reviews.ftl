@@ -17,4 +17,3 @@ desk-reviews-pending = { $count ->
     [one] { $count } opinión espera la revisión de un administrador. Aparecerá aquí cuando se publique.
    *[other] { $count } opiniones esperan la revisión de un administrador. Aparecerán aquí cuando se publiquen.
     }
-desk-review-decided = Esta opinión ya se ha publicado o rechazado, y queda como está.

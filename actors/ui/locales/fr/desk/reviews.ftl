@@ -17,4 +17,3 @@ desk-reviews-pending = { $count ->
     [one] { $count } avis attend la vérification d’un administrateur. Il apparaîtra ici une fois publié.
    *[other] { $count } avis attendent la vérification d’un administrateur. Ils apparaîtront ici une fois publiés.
     }
-desk-review-decided = Cet avis a déjà été publié ou rejeté, et reste tel quel.

@@ -17,4 +17,3 @@ desk-reviews-pending = { $count ->
     [one] { $count } recensione attende il controllo di un amministratore. Comparirà qui dopo la pubblicazione.
    *[other] { $count } recensioni attendono il controllo di un amministratore. Compariranno qui dopo la pubblicazione.
     }
-desk-review-decided = Questa recensione è già stata pubblicata o rifiutata, e resta com’è.

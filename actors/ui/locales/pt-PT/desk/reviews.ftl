@@ -17,4 +17,3 @@ desk-reviews-pending = { $count ->
     [one] { $count } avaliação aguarda a verificação de um administrador. Aparece aqui depois de publicada.
    *[other] { $count } avaliações aguardam a verificação de um administrador. Aparecem aqui depois de publicadas.
     }
-desk-review-decided = Esta avaliação já foi publicada ou rejeitada, e fica como está.

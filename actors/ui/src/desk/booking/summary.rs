@@ -78,18 +78,13 @@ impl Opened {
         (amount > 0).then(|| text!(self.locale(), "desk-refund-discount", amount = self.price(amount)))
     }
 
-    /// Adds any discount and the summary to the notice of a command of `payments`, whose reply lacks the booking.
+    /// Adds the summary to the notice of a command of `payments`, whose reply lacks the booking.
     pub(super) async fn with_new_bill(&self, done: String) -> String {
         // The change is made, so a failure to read the booking must not hide that.
         let Ok(after) = self.call(GetReservation { reservation: self.reservation.id }).await else {
             return done;
         };
-        let discount = self.discount(bill_total(&self.reservation) - bill_total(&after));
-        format!(
-            "{} {}.",
-            [done].into_iter().chain(discount).collect::<Vec<_>>().join(" "),
-            self.summary(&after, 0)
-        )
+        format!("{done} {}.", self.summary(&after, 0))
     }
 
     /// A sentence for each time that guests who have a room in `before`, or were promised one, must leave it during their stay.
