@@ -122,6 +122,7 @@ fn turns_compose_no_text_and_ask_no_library() {
             let of_turn = in_apply || (is_by_subject(&folder.join("src")) && text.contains("&mut Turn<"));
             let mut wrong = Vec::new();
             inspect(text.parse().expect("Rust"), &foreign, &mut wrong);
+            wrong.extend(text.contains("written::").then(|| "`domain::written`".to_owned()));
             // Other modules also word what is shown.
             wrong.retain(|what| of_turn || !what.starts_with("the text"));
             let name = file.strip_prefix(&root).unwrap_or(&file).display().to_string();
@@ -139,6 +140,7 @@ fn turns_compose_no_text_and_ask_no_library() {
             &[],
             &mut wrong,
         );
+        wrong.extend(text.contains("written::").then(|| "`domain::written`".to_owned()));
         // Coordinates are stored and compared, not computed.
         wrong.retain(|what| !what.starts_with("the text") && what != "`f64`");
         let name = file.strip_prefix(&root).unwrap_or(&file).display().to_string();
@@ -281,9 +283,10 @@ pub(super) fn sources(folder: &Path) -> Vec<PathBuf> {
     found
 }
 
-/// The input types of the domain are neither stored nor used by turns.
+/// The input types of the domain and its reader of written numbers are neither stored nor used by turns.
 fn is_input(file: &Path) -> bool {
     file.parent().is_some_and(|folder| folder.ends_with("domain/src/input"))
+        || file.ends_with("domain/src/written.rs")
 }
 
 /// All types of the contracts and the domain.
