@@ -64,6 +64,15 @@ async fn a_booking_is_found_by_its_reference_whatever_the_source_says() {
 }
 
 #[tokio::test]
+async fn another_guest_under_a_known_number_is_a_question_on_the_same_nights_too() {
+    let mut desk = Desk::open().await;
+    let row = |name: &str| format!("60,{name},2025-04-01,2025-04-03,Family,2,200,ok,");
+    assert_eq!(desk.rows(&row("Jo Roe"), &[]).await, (false, 1));
+    assert_eq!(desk.rows(&row("Joanna Roe"), &[]).await, (false, 1));
+    assert_eq!(desk.rows(&row("Al Poe"), &[]).await, (true, 1));
+}
+
+#[tokio::test]
 async fn a_guest_who_is_here_under_another_number_is_a_question() {
     let mut desk = Desk::open().await;
     desk.rows("R1,Jo Müller,2025-04-01,2025-04-03,Family,2,200,ok,", &[]).await;

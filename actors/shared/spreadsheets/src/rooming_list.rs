@@ -16,7 +16,7 @@ use language::Locale;
 
 use crate::file::Table;
 use crate::import::{Choices, Layout, Mode};
-use crate::sheet::{Shape, TOP_ROWS, records};
+use crate::sheet::{Flaw, Shape, TOP_ROWS, records};
 use crate::upload::INTERPRETERS;
 use crate::values::{self, CHILD_AGE, CHILDREN_MAX, Unread};
 use crate::{DateOrder, LineError, Row, Sheet, Upload, vocabulary, worksheets};
@@ -209,6 +209,11 @@ impl Reader {
             errors.extend((!is_valid).then(|| self.error(line, column, key)));
         };
         let name = values::full_name(["first_name", "name", "last_name"].map(value)).unwrap_or_default();
+        // Stray quotation marks make one cell of several guests.
+        let cell = layout.heading("name").and_then(|heading| row.1.get(layout.sheet.position(heading)?));
+        if cell.is_some_and(|cell| cell.contains('\n')) {
+            return Err(vec![Flaw::OpenQuote(line).in_words(self.locale)]);
+        }
         require(check_name(&name).is_ok(), "name", "rooming-list-name");
         let email = value("email");
         require(email.as_deref().is_none_or(|text| check_email(text).is_ok()), "email", "rooming-list-email");

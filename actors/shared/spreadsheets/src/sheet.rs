@@ -282,15 +282,15 @@ pub(crate) fn records(
             return Some(Err(Flaw::Wide(line)));
         }
         let values: Vec<_> = record.iter().map(|value| value.trim().to_owned()).collect();
-        let is_open = has_swallowed_rows(&values, written, delimiter.into());
+        let is_open = has_swallowed_rows(&Vec::from_iter(&record), written, delimiter.into());
         Some(if is_open { Err(Flaw::OpenQuote(line)) } else { Ok((line, values)) })
     });
     rows.filter(|row| !row.as_ref().is_ok_and(|(_, values)| values.iter().all(String::is_empty)))
 }
 
 /// Whether a value of several lines is no note: its quotation mark is not closed, or a later one has closed it by chance, and it has
-/// dates in the row's columns of dates.
-fn has_swallowed_rows(row: &[String], written: &str, delimiter: char) -> bool {
+/// dates in the row's columns of dates. Two ditto marks enclose a line break and the next row up to its cell.
+fn has_swallowed_rows(row: &[&str], written: &str, delimiter: char) -> bool {
     let mut rest = written;
     row.iter().enumerate().filter(|(_, value)| value.contains('\n')).any(|(column, value)| {
         rest = rest.split_once(value.replace('"', "\"\"").as_str()).map_or("", |(_, after)| after);
@@ -301,6 +301,7 @@ fn has_swallowed_rows(row: &[String], written: &str, delimiter: char) -> bool {
             })
         };
         !rest.trim_start().starts_with('"')
+            || (value.starts_with(['\r', '\n']) && value.ends_with(delimiter))
             || (2 * value.matches(delimiter).count() >= row.len() && value.lines().enumerate().any(is_row))
     })
 }

@@ -41,10 +41,13 @@ impl Visit {
         }
     }
 
-    /// Whether an import with the row's number is another guest's on other nights, as when a running number restarts.
+    /// Whether an import with the row's number is another guest's, as when a running number restarts. On the same nights, one word in
+    /// common shows a name that was corrected.
     pub fn is_stranger_to(&self, known: &Reservation) -> bool {
         let other = Self::of(known);
-        let is_apart = self.has_name_of(&other) == Some(false) && !self.shares_night(&other);
+        let is_corrected =
+            self.shares_night(&other) && self.words.iter().any(|word| other.words.contains(word));
+        let is_apart = self.has_name_of(&other) == Some(false) && !is_corrected;
         is_apart && matches!(known.origin.source, Source::Import { .. })
     }
 

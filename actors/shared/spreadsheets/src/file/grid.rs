@@ -105,8 +105,8 @@ impl Grid {
                 Some("paid") if text == "1" => "1",
                 Some("total") if heading.and_then(|heading| vocabulary::rate(heading)).is_some() => continue,
                 _ if !text.contains(|letter: char| letter.is_ascii_digit()) => text.as_str(),
-                Some("total" | "paid" | "portal_collected" | "commission" | "children" | "infants") => "0",
-                Some("night_price" | "balance" | "adults" | "guests" | "child_ages") => continue,
+                Some("paid" | "portal_collected" | "commission" | "children" | "infants") => "0",
+                Some("total" | "night_price" | "balance" | "adults" | "guests" | "child_ages") => continue,
                 None if !values::is_date(&text) => continue,
                 _ => text.as_str(),
             };

@@ -24,10 +24,12 @@ impl Layout {
 
     /// In a table of stays, a title has no dates.
     pub(super) fn is_title_among_stays(&self, row: &Row) -> bool {
-        let is_heading = || {
-            self.heading("check_in")
-                .is_some_and(|heading| heading.eq_ignore_ascii_case(&self.written(row, "check_in")))
+        // Other headings are no title, since the rows below them would be misread. A heading may have got a number at its end.
+        let repeats = |(column, at): (&&str, &usize)| {
+            let heading = vocabulary::plain(&self.sheet.headings[*at]);
+            heading.starts_with(&vocabulary::plain(&self.written(row, column)))
         };
+        let is_heading = || !self.written(row, "check_in").is_empty() && self.positions.iter().all(repeats);
         self.heading("check_in").is_some()
             && ((!self.is_own && filled(row).count() == 1)
                 || (!self.has_dates(row)

@@ -54,6 +54,19 @@ fn names_are_enough() {
 }
 
 #[test]
+fn stray_quotation_marks_swallow_no_guest() {
+    for list in
+        ["Cy Cole\n\"Di Dorn\nEd Eck\"\nFay Fox", "Name,Requests\nPia Pol,\"\nQuin Quast,\"\nRia Ros,"]
+    {
+        let errors = read(list.as_bytes()).1.errors;
+        assert!(
+            matches!(&errors[..], [only] if only.line == 2 && only.detail.contains("quotation")),
+            "{errors:?}"
+        );
+    }
+}
+
+#[test]
 fn headings_are_those_of_the_desk_s_languages() {
     for headings in [
         "Nom, E-mail, Téléphone, Arrivée, Départ, Type de chambre, Adultes, Enfants, Demandes",

@@ -36,6 +36,7 @@ fn a_cell_that_has_swallowed_rows_is_an_error_and_a_note_of_several_lines_is_not
         refused(file("\"Late", third), 3, "quotation mark");
         refused(file("\"Late", third).replace(',', ";"), 3, "quotation mark");
     }
+    refused(file("\"", "\""), 3, "quotation mark");
     for note in [
         "\"Late\r\n\"\"very\"\" late\"",
         "\"Bring:\na, b, c, d, e, f, g, h, i, j\nby 2027-03-01\"",
@@ -61,6 +62,22 @@ fn merged_cells_give_their_value_to_each_row_and_an_amount_counts_once() {
     let tall: Vec<_> = tall.iter().map(String::as_str).collect();
     let text = format!("{HEADINGS}\n{}\n\n{}", row(1, ""), row(2, ""));
     assert_eq!(stays(&read(merged_workbook(&[("March", text.as_str())], &tall))).len(), 2);
+}
+
+#[test]
+fn a_price_that_is_merged_over_two_bookings_is_asked_for() {
+    let text = format!("{HEADINGS}\n{}\n{}", row(1, ""), row(2, "").replace(",100,", ",,"));
+    refused(merged_workbook(&[("March", text.as_str())], &["G2:G3"]), 3, "a value is required");
+}
+
+#[test]
+fn further_headings_are_a_title_only_if_they_are_the_same() {
+    let file = |headings: &str| [HEADINGS.into(), row(1, ""), headings.into(), row(2, "")].join("\n");
+    assert_eq!(stays(&read(file(&HEADINGS.to_uppercase()))).len(), 2);
+    for other in [HEADINGS.replace("Total", "Total USD"), HEADINGS.replace("Adults,Total", "Total,Adults")] {
+        let errors = read(file(&other)).errors;
+        assert!(!errors.is_empty() && errors.iter().all(|error| error.line == 3), "{errors:?}");
+    }
 }
 
 #[test]
