@@ -378,9 +378,10 @@ func (params *ImportRoomingListParams) query() url.Values {
 // ImportRoomingList: Book a rooming list.
 //
 // Each row becomes a confirmed reservation of one room, with the columns `name`, or `first_name` and
-// `last_name`, and optionally `email`, `phone`, `check_in`, `check_out`, `room_type`, `adults`, `children` and
-// `requests`. The block provides the dates and the room type that a row lacks. Guests with an address are mailed
-// their confirmation. A list with an error changes nothing.
+// `last_name`, and optionally `email`, `phone`, `check_in`, `check_out` or `nights`, `room_type`, `adults` or
+// `guests`, `children` and `requests`. Headings are recognised as in an import of reservations. The block
+// provides the dates and the room type that a row lacks. Guests with an address are mailed their confirmation. A
+// list with an error changes nothing.
 //
 // Scope: `desk:write` or `hotel:manage`.
 func (group *BlocksAPI) ImportRoomingList(ctx context.Context, hotelID string, blockID string, body *RoomingList, params *ImportRoomingListParams, options ...Option) (*RoomingListResult, error) {
@@ -9029,7 +9030,7 @@ type UsersAPI struct{ client *Client }
 // AcceptInvitations: Accept invitations.
 //
 // For a user with a verified address: accepts all invitations to it. Ends the user's sessions, so that new
-// access tokens have the new role.
+// access tokens have the new role. A manager cannot accept another role at that hotel: 409 `own-role`.
 //
 // Scope: `profile`.
 func (group *UsersAPI) AcceptInvitations(ctx context.Context, options ...Option) error {

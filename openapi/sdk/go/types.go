@@ -6374,6 +6374,11 @@ type NightAudit struct {
 	SurgeReservationIds []string `json:"surge_reservation_ids"`
 	// By kind.
 	Tasks []NightAuditTask `json:"tasks"`
+	// The active room types in which visitors are offered no stay at all: they lack a price or a free room, or are
+	// closed or restricted.
+	UnbookableRoomTypeIds []string `json:"unbookable_room_type_ids"`
+	// The nights that have a free room, but have reached the hotel's `unguaranteed_rooms_percent`.
+	UnguaranteedLimitDates []string `json:"unguaranteed_limit_dates"`
 	// The first night for which the hotel has neither a VAT in `taxes` nor `without_vat`. Such nights get no
 	// automatic invoice.
 	UntaxedFrom string `json:"untaxed_from,omitempty"`
@@ -8014,7 +8019,7 @@ type RegisteredPerson struct {
 	BornOn string `json:"born_on,omitempty"`
 	// All family names, or the first if there is a `second_family_name`.
 	FamilyName string `json:"family_name"`
-	// All given names.
+	// All given names. Empty for a person with one name, which is the `family_name`.
 	GivenName string `json:"given_name"`
 	// The home address. Absent: that of the first person.
 	Home *PostalAddress `json:"home,omitempty"`
@@ -8600,6 +8605,20 @@ type ReservationImportGuess struct {
 	LineNumbers []int64 `json:"line_numbers"`
 }
 
+// What becomes of a line of a file.
+type ReservationImportLine struct {
+	// The number of that reservation.
+	BookingNumber string `json:"booking_number,omitempty"`
+	// The line of the file, from 1. Lines count on through the worksheets that are read.
+	Line int32 `json:"line"`
+	// `new`, `known` (the hotel has it already), `title` (also a total), `skipped` (by `values`) or `error`.
+	Outcome string `json:"outcome"`
+	// The line as a person finds it: `3`, or `3 (Q2)` if several worksheets are read.
+	Place string `json:"place"`
+	// Its reservation; the first, if it becomes several. A new one has none until it is imported.
+	ReservationID string `json:"reservation_id,omitempty"`
+}
+
 // The result of an import.
 type ReservationImportResult struct {
 	// The number of valid reservations that are new.
@@ -8610,6 +8629,8 @@ type ReservationImportResult struct {
 	Guesses []ReservationImportGuess `json:"guesses"`
 	// Whether the rows were recorded: false for a dry run, and if there are `errors`.
 	Imported bool `json:"imported"`
+	// What becomes of each line that has data.
+	LineResults []ReservationImportLine `json:"line_results"`
 	// The lines whose stays have overbooked a night.
 	OverbookedLines []int64 `json:"overbooked_lines"`
 	// The number of reservations that the hotel has already.
@@ -9172,7 +9193,9 @@ type RoomUpdate struct {
 type RoomingList struct {
 	// A line of headings and at most 200 rows, separated by commas, semicolons or tabs; or only names, one on each
 	// line.
-	Csv string `json:"csv"`
+	Csv string `json:"csv,omitempty"`
+	// In place of `csv`, the file in Base64: XLS, XLSX, or CSV in any common encoding.
+	File string `json:"file,omitempty"`
 }
 
 // The result of a rooming list.
@@ -9181,10 +9204,16 @@ type RoomingListResult struct {
 	Created int32 `json:"created"`
 	// The rows that cannot be booked.
 	Errors []ReservationImportError `json:"errors"`
+	// The columns and the order of dates that were recognised, and the titles and totals that were left out.
+	Guesses []ReservationImportGuess `json:"guesses"`
 	// Whether the rooms were booked: false for a dry run, and if there are `errors`.
 	Imported bool `json:"imported"`
 	// The new reservations, in the order of the rows.
 	ReservationIds []string `json:"reservation_ids"`
+	// The headings of the columns that are not read.
+	UnreadColumns []string `json:"unread_columns"`
+	// The worksheets that are not read.
+	Warnings []ReservationImportGuess `json:"warnings"`
 }
 
 // Who pays new charges. A `guest` is the guest of each charge's stay.

@@ -10476,6 +10476,13 @@ pub struct NightAudit {
     /// By kind.
     #[serde(rename = "tasks")]
     pub tasks: Vec<models::NightAuditTask>,
+    /// The active room types in which visitors are offered no stay at all: they lack a price or a free room, or are
+    /// closed or restricted.
+    #[serde(rename = "unbookable_room_type_ids")]
+    pub unbookable_room_type_ids: Vec<String>,
+    /// The nights that have a free room, but have reached the hotel's `unguaranteed_rooms_percent`.
+    #[serde(rename = "unguaranteed_limit_dates")]
+    pub unguaranteed_limit_dates: Vec<String>,
     /// The first night for which the hotel has neither a VAT in `taxes` nor `without_vat`. Such nights get no
     /// automatic invoice.
     #[serde(rename = "untaxed_from", skip_serializing_if = "Option::is_none")]
@@ -12933,7 +12940,7 @@ pub struct RegisteredPerson {
     /// All family names, or the first if there is a `second_family_name`.
     #[serde(rename = "family_name")]
     pub family_name: String,
-    /// All given names.
+    /// All given names. Empty for a person with one name, which is the `family_name`.
     #[serde(rename = "given_name")]
     pub given_name: String,
     /// The home address. Absent: that of the first person.
@@ -13871,6 +13878,26 @@ pub struct ReservationImportGuess {
     pub line_numbers: Vec<i64>,
 }
 
+/// What becomes of a line of a file.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ReservationImportLine {
+    /// The number of that reservation.
+    #[serde(rename = "booking_number", skip_serializing_if = "Option::is_none")]
+    pub booking_number: Option<String>,
+    /// The line of the file, from 1. Lines count on through the worksheets that are read.
+    #[serde(rename = "line")]
+    pub line: i32,
+    /// `new`, `known` (the hotel has it already), `title` (also a total), `skipped` (by `values`) or `error`.
+    #[serde(rename = "outcome")]
+    pub outcome: String,
+    /// The line as a person finds it: `3`, or `3 (Q2)` if several worksheets are read.
+    #[serde(rename = "place")]
+    pub place: String,
+    /// Its reservation; the first, if it becomes several. A new one has none until it is imported.
+    #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
+    pub reservation_id: Option<String>,
+}
+
 /// The result of an import.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct ReservationImportResult {
@@ -13886,6 +13913,9 @@ pub struct ReservationImportResult {
     /// Whether the rows were recorded: false for a dry run, and if there are `errors`.
     #[serde(rename = "imported")]
     pub imported: bool,
+    /// What becomes of each line that has data.
+    #[serde(rename = "line_results")]
+    pub line_results: Vec<models::ReservationImportLine>,
     /// The lines whose stays have overbooked a night.
     #[serde(rename = "overbooked_lines")]
     pub overbooked_lines: Vec<i64>,
@@ -14753,8 +14783,11 @@ pub struct RoomUpdatedEvent {
 pub struct RoomingList {
     /// A line of headings and at most 200 rows, separated by commas, semicolons or tabs; or only names, one on each
     /// line.
-    #[serde(rename = "csv")]
-    pub csv: String,
+    #[serde(rename = "csv", skip_serializing_if = "Option::is_none")]
+    pub csv: Option<String>,
+    /// In place of `csv`, the file in Base64: XLS, XLSX, or CSV in any common encoding.
+    #[serde(rename = "file", skip_serializing_if = "Option::is_none")]
+    pub file: Option<String>,
 }
 
 /// The result of a rooming list.
@@ -14766,12 +14799,21 @@ pub struct RoomingListResult {
     /// The rows that cannot be booked.
     #[serde(rename = "errors")]
     pub errors: Vec<models::ReservationImportError>,
+    /// The columns and the order of dates that were recognised, and the titles and totals that were left out.
+    #[serde(rename = "guesses")]
+    pub guesses: Vec<models::ReservationImportGuess>,
     /// Whether the rooms were booked: false for a dry run, and if there are `errors`.
     #[serde(rename = "imported")]
     pub imported: bool,
     /// The new reservations, in the order of the rows.
     #[serde(rename = "reservation_ids")]
     pub reservation_ids: Vec<String>,
+    /// The headings of the columns that are not read.
+    #[serde(rename = "unread_columns")]
+    pub unread_columns: Vec<String>,
+    /// The worksheets that are not read.
+    #[serde(rename = "warnings")]
+    pub warnings: Vec<models::ReservationImportGuess>,
 }
 
 /// Who pays new charges. A `guest` is the guest of each charge's stay.

@@ -456,9 +456,10 @@ impl BlocksApi<'_> {
     /// Book a rooming list.
     ///
     /// Each row becomes a confirmed reservation of one room, with the columns `name`, or `first_name` and
-    /// `last_name`, and optionally `email`, `phone`, `check_in`, `check_out`, `room_type`, `adults`, `children` and
-    /// `requests`. The block provides the dates and the room type that a row lacks. Guests with an address are mailed
-    /// their confirmation. A list with an error changes nothing.
+    /// `last_name`, and optionally `email`, `phone`, `check_in`, `check_out` or `nights`, `room_type`, `adults` or
+    /// `guests`, `children` and `requests`. Headings are recognised as in an import of reservations. The block
+    /// provides the dates and the room type that a row lacks. Guests with an address are mailed their confirmation. A
+    /// list with an error changes nothing.
     ///
     /// Scope: `desk:write` or `hotel:manage`.
     pub fn import_rooming_list(
@@ -6816,7 +6817,7 @@ impl UsersApi<'_> {
     /// Accept invitations.
     ///
     /// For a user with a verified address: accepts all invitations to it. Ends the user's sessions, so that new
-    /// access tokens have the new role.
+    /// access tokens have the new role. A manager cannot accept another role at that hotel: 409 `own-role`.
     ///
     /// Scope: `profile`.
     pub fn accept_invitations(&self) -> Request<()> {

@@ -5963,6 +5963,33 @@ class ReservationImportGuess(Model):
     """
 
 
+class ReservationImportLine(Model):
+    """
+    What becomes of a line of a file.
+    """
+
+    booking_number: str | None = None
+    """
+    The number of that reservation.
+    """
+    line: int
+    """
+    The line of the file, from 1. Lines count on through the worksheets that are read.
+    """
+    outcome: str
+    """
+    `new`, `known` (the hotel has it already), `title` (also a total), `skipped` (by `values`) or `error`.
+    """
+    place: str
+    """
+    The line as a person finds it: `3`, or `3 (Q2)` if several worksheets are read.
+    """
+    reservation_id: str | None = None
+    """
+    Its reservation; the first, if it becomes several. A new one has none until it is imported.
+    """
+
+
 class ReservationImportResult(Model):
     """
     The result of an import.
@@ -5983,6 +6010,10 @@ class ReservationImportResult(Model):
     imported: bool
     """
     Whether the rows were recorded: false for a dry run, and if there are `errors`.
+    """
+    line_results: list[ReservationImportLine]
+    """
+    What becomes of each line that has data.
     """
     overbooked_lines: list[int]
     """
@@ -6434,9 +6465,13 @@ class RoomingList(Model):
     model_config = ConfigDict(
         extra="forbid",
     )
-    csv: str
+    csv: str | None = None
     """
     A line of headings and at most 200 rows, separated by commas, semicolons or tabs; or only names, one on each line.
+    """
+    file: str | None = None
+    """
+    In place of `csv`, the file in Base64: XLS, XLSX, or CSV in any common encoding.
     """
 
 
@@ -6453,6 +6488,10 @@ class RoomingListResult(Model):
     """
     The rows that cannot be booked.
     """
+    guesses: list[ReservationImportGuess]
+    """
+    The columns and the order of dates that were recognised, and the titles and totals that were left out.
+    """
     imported: bool
     """
     Whether the rooms were booked: false for a dry run, and if there are `errors`.
@@ -6460,6 +6499,14 @@ class RoomingListResult(Model):
     reservation_ids: list[str]
     """
     The new reservations, in the order of the rows.
+    """
+    unread_columns: list[str]
+    """
+    The headings of the columns that are not read.
+    """
+    warnings: list[ReservationImportGuess]
+    """
+    The worksheets that are not read.
     """
 
 
@@ -12452,7 +12499,7 @@ class RegisteredPerson(Model):
     """
     given_name: str
     """
-    All given names.
+    All given names. Empty for a person with one name, which is the `family_name`.
     """
     home: PostalAddress | None = None
     identity_document: IdentityDocument | None = None
@@ -16340,6 +16387,14 @@ class NightAudit(Model):
     tasks: list[NightAuditTask]
     """
     By kind.
+    """
+    unbookable_room_type_ids: list[str]
+    """
+    The active room types in which visitors are offered no stay at all: they lack a price or a free room, or are closed or restricted.
+    """
+    unguaranteed_limit_dates: list[date_aliased]
+    """
+    The nights that have a free room, but have reached the hotel's `unguaranteed_rooms_percent`.
     """
     untaxed_from: date_aliased | None = None
     """

@@ -10412,6 +10412,14 @@ export type NightAudit = {
      */
     tasks: Array<NightAuditTask>;
     /**
+     * The active room types in which visitors are offered no stay at all: they lack a price or a free room, or are closed or restricted.
+     */
+    unbookable_room_type_ids: Array<string>;
+    /**
+     * The nights that have a free room, but have reached the hotel's `unguaranteed_rooms_percent`.
+     */
+    unguaranteed_limit_dates: Array<string>;
+    /**
      * The first night for which the hotel has neither a VAT in `taxes` nor `without_vat`. Such nights get no automatic invoice.
      */
     untaxed_from?: string;
@@ -13079,7 +13087,7 @@ export type RegisteredPerson = {
      */
     family_name: string;
     /**
-     * All given names.
+     * All given names. Empty for a person with one name, which is the `family_name`.
      */
     given_name: string;
     home?: PostalAddress;
@@ -14143,6 +14151,32 @@ export type ReservationImportGuess = {
 };
 
 /**
+ * What becomes of a line of a file.
+ */
+export type ReservationImportLine = {
+    /**
+     * The number of that reservation.
+     */
+    booking_number?: string;
+    /**
+     * The line of the file, from 1. Lines count on through the worksheets that are read.
+     */
+    line: number;
+    /**
+     * `new`, `known` (the hotel has it already), `title` (also a total), `skipped` (by `values`) or `error`.
+     */
+    outcome: string;
+    /**
+     * The line as a person finds it: `3`, or `3 (Q2)` if several worksheets are read.
+     */
+    place: string;
+    /**
+     * Its reservation; the first, if it becomes several. A new one has none until it is imported.
+     */
+    reservation_id?: string;
+};
+
+/**
  * The result of an import.
  */
 export type ReservationImportResult = {
@@ -14162,6 +14196,10 @@ export type ReservationImportResult = {
      * Whether the rows were recorded: false for a dry run, and if there are `errors`.
      */
     imported: boolean;
+    /**
+     * What becomes of each line that has data.
+     */
+    line_results: Array<ReservationImportLine>;
     /**
      * The lines whose stays have overbooked a night.
      */
@@ -15169,7 +15207,11 @@ export type RoomingList = {
     /**
      * A line of headings and at most 200 rows, separated by commas, semicolons or tabs; or only names, one on each line.
      */
-    csv: string;
+    csv?: string;
+    /**
+     * In place of `csv`, the file in Base64: XLS, XLSX, or CSV in any common encoding.
+     */
+    file?: string;
 };
 
 /**
@@ -15185,6 +15227,10 @@ export type RoomingListResult = {
      */
     errors: Array<ReservationImportError>;
     /**
+     * The columns and the order of dates that were recognised, and the titles and totals that were left out.
+     */
+    guesses: Array<ReservationImportGuess>;
+    /**
      * Whether the rooms were booked: false for a dry run, and if there are `errors`.
      */
     imported: boolean;
@@ -15192,6 +15238,14 @@ export type RoomingListResult = {
      * The new reservations, in the order of the rows.
      */
     reservation_ids: Array<string>;
+    /**
+     * The headings of the columns that are not read.
+     */
+    unread_columns: Array<string>;
+    /**
+     * The worksheets that are not read.
+     */
+    warnings: Array<ReservationImportGuess>;
 };
 
 /**

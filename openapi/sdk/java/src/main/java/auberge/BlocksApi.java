@@ -102,10 +102,11 @@ public final class BlocksApi {
      * Book a rooming list.
      *
      * Each row becomes a confirmed reservation of one room, with the columns {@code name}, or {@code first_name} and
-     * {@code last_name}, and optionally {@code email}, {@code phone}, {@code check_in}, {@code check_out}, {@code room_type}, {@code
-     * adults}, {@code children} and
-     * {@code requests}. The block provides the dates and the room type that a row lacks. Guests with an address are mailed
-     * their confirmation. A list with an error changes nothing.
+     * {@code last_name}, and optionally {@code email}, {@code phone}, {@code check_in}, {@code check_out} or {@code nights}, {@code
+     * room_type}, {@code adults} or
+     * {@code guests}, {@code children} and {@code requests}. Headings are recognised as in an import of reservations. The block
+     * provides the dates and the room type that a row lacks. Guests with an address are mailed their confirmation. A
+     * list with an error changes nothing.
      *
      * Scope: {@code desk:write} or {@code hotel:manage}.
      */

@@ -16,7 +16,7 @@ public final class UsersApi {
      * Accept invitations.
      *
      * For a user with a verified address: accepts all invitations to it. Ends the user's sessions, so that new
-     * access tokens have the new role.
+     * access tokens have the new role. A manager cannot accept another role at that hotel: 409 {@code own-role}.
      *
      * Scope: {@code profile}.
      */

@@ -27,6 +27,10 @@ public final class NightAudit {
 
     @JsonProperty("tasks") private List<NightAuditTask> tasks;
 
+    @JsonProperty("unbookable_room_type_ids") private List<String> unbookableRoomTypeIds;
+
+    @JsonProperty("unguaranteed_limit_dates") private List<LocalDate> unguaranteedLimitDates;
+
     @JsonProperty("untaxed_from") private LocalDate untaxedFrom;
 
     /**
@@ -144,6 +148,33 @@ public final class NightAudit {
     /** Sets {@link #tasks()}. */
     public NightAudit tasks(List<NightAuditTask> tasks) {
         this.tasks = tasks;
+        return this;
+    }
+
+    /**
+     * The active room types in which visitors are offered no stay at all: they lack a price or a free room, or are
+     * closed or restricted.
+     */
+    public List<String> unbookableRoomTypeIds() {
+        return unbookableRoomTypeIds;
+    }
+
+    /** Sets {@link #unbookableRoomTypeIds()}. */
+    public NightAudit unbookableRoomTypeIds(List<String> unbookableRoomTypeIds) {
+        this.unbookableRoomTypeIds = unbookableRoomTypeIds;
+        return this;
+    }
+
+    /**
+     * The nights that have a free room, but have reached the hotel's {@code unguaranteed_rooms_percent}.
+     */
+    public List<LocalDate> unguaranteedLimitDates() {
+        return unguaranteedLimitDates;
+    }
+
+    /** Sets {@link #unguaranteedLimitDates()}. */
+    public NightAudit unguaranteedLimitDates(List<LocalDate> unguaranteedLimitDates) {
+        this.unguaranteedLimitDates = unguaranteedLimitDates;
         return this;
     }
 

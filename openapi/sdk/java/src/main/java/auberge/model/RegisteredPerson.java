@@ -67,7 +67,7 @@ public final class RegisteredPerson {
     }
 
     /**
-     * All given names.
+     * All given names. Empty for a person with one name, which is the {@code family_name}.
      */
     public String givenName() {
         return givenName;

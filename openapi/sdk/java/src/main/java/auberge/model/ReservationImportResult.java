@@ -16,6 +16,8 @@ public final class ReservationImportResult {
 
     @JsonProperty("imported") private boolean imported;
 
+    @JsonProperty("line_results") private List<ReservationImportLine> lineResults;
+
     @JsonProperty("overbooked_lines") private List<Long> overbookedLines;
 
     @JsonProperty("unchanged") private int unchanged;
@@ -73,6 +75,19 @@ public final class ReservationImportResult {
     /** Sets {@link #imported()}. */
     public ReservationImportResult imported(boolean imported) {
         this.imported = imported;
+        return this;
+    }
+
+    /**
+     * What becomes of each line that has data.
+     */
+    public List<ReservationImportLine> lineResults() {
+        return lineResults;
+    }
+
+    /** Sets {@link #lineResults()}. */
+    public ReservationImportResult lineResults(List<ReservationImportLine> lineResults) {
+        this.lineResults = lineResults;
         return this;
     }
 

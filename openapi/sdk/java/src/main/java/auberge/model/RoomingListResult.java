@@ -12,9 +12,15 @@ public final class RoomingListResult {
 
     @JsonProperty("errors") private List<ReservationImportError> errors;
 
+    @JsonProperty("guesses") private List<ReservationImportGuess> guesses;
+
     @JsonProperty("imported") private boolean imported;
 
     @JsonProperty("reservation_ids") private List<String> reservationIds;
+
+    @JsonProperty("unread_columns") private List<String> unreadColumns;
+
+    @JsonProperty("warnings") private List<ReservationImportGuess> warnings;
 
     /**
      * The number of valid rows.
@@ -43,6 +49,19 @@ public final class RoomingListResult {
     }
 
     /**
+     * The columns and the order of dates that were recognised, and the titles and totals that were left out.
+     */
+    public List<ReservationImportGuess> guesses() {
+        return guesses;
+    }
+
+    /** Sets {@link #guesses()}. */
+    public RoomingListResult guesses(List<ReservationImportGuess> guesses) {
+        this.guesses = guesses;
+        return this;
+    }
+
+    /**
      * Whether the rooms were booked: false for a dry run, and if there are {@code errors}.
      */
     public boolean imported() {
@@ -65,6 +84,32 @@ public final class RoomingListResult {
     /** Sets {@link #reservationIds()}. */
     public RoomingListResult reservationIds(List<String> reservationIds) {
         this.reservationIds = reservationIds;
+        return this;
+    }
+
+    /**
+     * The headings of the columns that are not read.
+     */
+    public List<String> unreadColumns() {
+        return unreadColumns;
+    }
+
+    /** Sets {@link #unreadColumns()}. */
+    public RoomingListResult unreadColumns(List<String> unreadColumns) {
+        this.unreadColumns = unreadColumns;
+        return this;
+    }
+
+    /**
+     * The worksheets that are not read.
+     */
+    public List<ReservationImportGuess> warnings() {
+        return warnings;
+    }
+
+    /** Sets {@link #warnings()}. */
+    public RoomingListResult warnings(List<ReservationImportGuess> warnings) {
+        this.warnings = warnings;
         return this;
     }
 }
