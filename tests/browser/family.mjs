@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { act, arrive, browser, notice, shoot } from "./browser.mjs";
 import { save } from "./forms.mjs";
 import { administrator, manager } from "./selling.mjs";
-import { card, confirmed, download, inDays, mailed, mailedCode, who } from "./steps.mjs";
+import { card, choose, confirmed, download, inDays, mailed, mailedCode, who } from "./steps.mjs";
 
 const { PROFILE, SERVER_URL } = process.env;
 
@@ -100,8 +100,10 @@ export async function family() {
 
   const unpaid = await bookWithoutCard(page, hotel);
   await desk.page.goto(`${SERVER_URL}/desk/${hotel}${unpaid}`);
-  await desk.page.locator("#link-amount").fill("50");
-  await press(desk.page, "Send payment link");
+  const request = await choose(desk.page.locator("#terms"), "Send payment link");
+  await request.locator("#link-amount").fill("50");
+  await request.getByRole("button", { name: "Send payment link" }).click();
+  await desk.page.locator(".outcome .notice").waitFor();
   await desk.page.goto(`${SERVER_URL}/desk/${hotel}`);
   await desk.page.getByRole("heading", { name: "Waiting for payment" }).waitFor();
   await shoot(desk.page, "desk-payment-requested");
