@@ -60,7 +60,7 @@ pub struct Bar {
     /// They can extend beyond the chart.
     pub nights: Nights,
     pub is_locked: bool,
-    /// Whether the reservation has an amount to pay.
+    /// Whether the booker or the guest of this stay has an amount to pay.
     pub has_balance: bool,
     /// The last day of an open option. It gets its room when it is confirmed.
     pub option_until: Option<Date>,
