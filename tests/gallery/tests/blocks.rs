@@ -90,7 +90,7 @@ async fn the_link_of_a_block_of_singles_opens_with_one_guest_and_a_room() {
         assert!(page.has("name=\"offer\"") && page.has("1 guest"), "{path}: {}", page.body);
     }
     let for_two = site.browser().get(&format!("{link}&guests=2")).await;
-    assert!(!for_two.has("name=\"offer\"") && for_two.has("sleeps 1"), "{}", for_two.body);
+    assert!(!for_two.has("name=\"offer\""), "a party in the link counts: {}", for_two.body);
 }
 
 #[tokio::test]

@@ -72,6 +72,15 @@ async fn a_new_colleague_chooses_a_password_and_is_at_work() {
 #[tokio::test]
 async fn an_invitation_opens_no_verified_account_and_takes_an_unverified_one_from_its_creator() {
     let site = Site::start().await;
+    // As a manager, she could not accept it.
+    let roles = Roles { hotels: [(gallery::hotel(0), HotelRole::Receptionist)].into(), ..Roles::default() };
+    site.as_administrator(SetRoles {
+        email: STAFF_EMAIL.into(),
+        roles,
+        kept_hotels: Vec::new(),
+        expect: None,
+    })
+    .await;
     for (email, is_verified) in [(STAFF_EMAIL, true), (EMAIL, false)] {
         let mut browser = site.browser();
         let page = browser.get(&invite(&site, email).await.1).await;
