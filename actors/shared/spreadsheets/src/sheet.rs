@@ -17,7 +17,7 @@ pub(crate) const TOP_ROWS: usize = 30;
 /// Begins a text that a workbook shows as a title.
 pub(crate) const TITLE_MARK: &str = "# ";
 
-/// What is expected of a table.
+/// The expected shape of a table.
 #[derive(Clone, Copy)]
 pub(crate) struct Shape {
     /// A row with fewer known headings can be a title, or a booking.

@@ -85,7 +85,7 @@ fn preview(
     Ok(request.reservations.iter().enumerate().map(outcome).collect())
 }
 
-/// What the hotel has of a reservation, by the strongest evidence.
+/// The booking that a row is or may be, by the strongest evidence.
 fn look_for(
     view: &View<'_>,
     hotel: &Hotel,

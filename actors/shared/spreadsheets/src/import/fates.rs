@@ -1,4 +1,4 @@
-//! What becomes of each line of a file.
+//! The outcome of each line of a file.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +8,7 @@ use language::Locale;
 use super::{Layout, Summary};
 use crate::words::words;
 
-/// What a line with data becomes, or why it is left out.
+/// The booking of a line with data, or the reason why it has none.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Fate {
     /// It has an id once it is imported.

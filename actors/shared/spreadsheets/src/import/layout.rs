@@ -50,7 +50,7 @@ impl Layout {
         Self::until(sheet.clone(), choices, locale, &Deadline::unlimited())
     }
 
-    /// What any table needs: the headings of those `columns` that it has.
+    /// The layout of any table: the headings of those `columns` that it has.
     pub(crate) fn table(
         sheet: Sheet,
         columns: &[&str],

@@ -1,4 +1,4 @@
-//! What the tests of files share: a hotel in Berlin on 5 January 2027, files as hotels keep them, and workbooks.
+//! Fixtures of the tests of files: a hotel in Berlin on 5 January 2027, files as hotels keep them, and workbooks.
 
 use std::io::{Cursor, Write};
 
