@@ -472,6 +472,22 @@ fn the_balances_of_any_date_are_the_sums_of_the_journal() {
         for balance in balances(&bench, day, None).accounts {
             rest.add(Measure::Account { account: balance.account, rate: balance.rate }, -balance.amount);
         }
+        for ledger in [LedgerAccount::Deposits, LedgerAccount::Guests] {
+            let mut add = |reservation, one: &JournalPosting, sign: i64| {
+                rest.add(
+                    Measure::Ledger { reservation, account: ledger.clone(), rate: one.rate },
+                    sign * one.amount,
+                );
+            };
+            for entry in all.iter().filter(|entry| entry.date <= day) {
+                for posting in entry.postings.iter().filter(|posting| posting.account == ledger) {
+                    add(entry.origin.reservation().unwrap(), posting, 1);
+                }
+            }
+            for (reservation, parts) in balances(&bench, day, Some(ledger.clone())).ledger {
+                parts.iter().for_each(|part| add(reservation, part, -1));
+            }
+        }
         assert_eq!(rest, Figures::default(), "{day}");
     }
     check(&bench);

@@ -7,6 +7,7 @@
 //! A day is closed in two steps: the open day moves on at once, and [`close`] then hashes the rows in batches.
 
 pub(crate) mod adjustments;
+mod balances;
 pub(crate) mod cash_book;
 pub(crate) mod close;
 pub(crate) mod corrections;

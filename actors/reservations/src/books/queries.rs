@@ -1,22 +1,18 @@
-//! Reads the journal, the closed days and the balances.
-
-use std::collections::BTreeSet;
+//! Reads the journal and the closed days.
 
 use contracts::payments::BankMode;
 use contracts::reservations::{
-    Balances, BooksStatus, ClosedDays, DayChainPage, Figures, GetBalances, GetDayChain, GetJournal,
-    JOURNAL_PAGE_MAX, JournalEntry, JournalPage, JournalPosting, LEDGER_PAGE_MAX, LedgerAccount,
-    ListClosedDays, Measure, Refusal,
+    BooksStatus, ClosedDays, DayChainPage, GetDayChain, GetJournal, JOURNAL_PAGE_MAX, JournalEntry,
+    JournalPage, ListClosedDays, Refusal,
 };
-use domain::{Date, Hotel, HotelId, ReservationId};
+use domain::{Date, Hotel, HotelId};
 use group::View;
 
 use super::Books;
-use super::close::{add_to_balances, first_of_month};
-use super::state::{BALANCES, BOOKS, CLOSED_DAYS, JOURNAL};
+use super::state::{BOOKS, CLOSED_DAYS, JOURNAL};
 use crate::frame::{clock, zone};
 use crate::inventory::calendar::check_bounds;
-use crate::records::{BANK, COMPANIES, HOTELS};
+use crate::records::{BANK, HOTELS};
 
 /// A page of the chain of days ends once it has this many bytes.
 const CHAIN_PAGE_BYTES: usize = 512 << 10;
@@ -41,7 +37,7 @@ impl Books {
     }
 }
 
-fn books(view: &View<'_>, id: HotelId) -> Result<Books, Refusal> {
+pub(super) fn books(view: &View<'_>, id: HotelId) -> Result<Books, Refusal> {
     match view.get(&BOOKS, &id) {
         Some(books) => Ok(books),
         None => Ok(Books::in_view(view, &view.get(&HOTELS, &id).ok_or(Refusal::NoSuchHotel)?.hotel)),
@@ -108,54 +104,4 @@ fn get_day_chain(view: &View<'_>, request: &GetDayChain) -> Result<DayChainPage,
         page.links.push((day.seal.hash, day.link));
     }
     Ok(page)
-}
-
-#[group::handler]
-fn get_balances(view: &View<'_>, request: &GetBalances) -> Result<Balances, Refusal> {
-    let books = books(view, request.hotel)?;
-    let limit = (request.limit as usize).clamp(1, LEDGER_PAGE_MAX);
-    let mut accounts = Vec::new();
-    let mut ledger = Vec::<(ReservationId, Vec<_>)>::new();
-    let mut next = None;
-    for (measure, amount) in balances_after(view, &books, request.date.min(books.open_day)).0 {
-        match measure {
-            Measure::Account { account, rate } => accounts.push(JournalPosting { account, rate, amount }),
-            Measure::Ledger { reservation: id, account, rate }
-                if Some(&account) == request.ledger.as_ref() && Some(id) > request.after =>
-            {
-                let posting = JournalPosting { account, rate, amount };
-                let last = ledger.last().map(|row| row.0);
-                match ledger.len() {
-                    rows if last == Some(id) => ledger[rows - 1].1.push(posting),
-                    rows if rows < limit => ledger.push((id, vec![posting])),
-                    _ => next = last,
-                }
-            }
-            _ => {}
-        }
-    }
-    let company = |balance: &JournalPosting| match balance.account {
-        LedgerAccount::Company { company: id } => Some(id),
-        _ => None,
-    };
-    let ids: BTreeSet<_> = accounts.iter().filter_map(company).collect();
-    let named = |id| Some((id, view.get(&COMPANIES, &(books.hotel, id))?.details.name));
-    let companies = ids.into_iter().filter_map(named).collect();
-    Ok(Balances { books: books.status(), accounts, companies, ledger, next })
-}
-
-/// The balances at the end of a day: the latest that are stored, and the rows since, which are those of a month at most.
-pub(super) fn balances_after(view: &View<'_>, books: &Books, date: Date) -> Figures {
-    let date = date.max(books.first_day.plus_days(-1));
-    let unsealed = books.sealing.date;
-    let end = date.plus_days(1).min(unsealed);
-    let from = if end == unsealed && books.sealing.last.is_none() { end } else { first_of_month(end) };
-    let stored = view.get(&BALANCES, &books.day_key(first_of_month(from.plus_days(-1))));
-    let mut balances = stored.unwrap_or_default();
-    let prefix = (books.hotel, books.series);
-    let start = books.before_day(from);
-    for (_, row) in view.scan_after(&JOURNAL, &prefix, &start, false).through(&books.day_key(date)) {
-        add_to_balances(&mut balances, &row);
-    }
-    balances
 }

@@ -7,6 +7,7 @@ use group::{Index, Tree};
 use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
+use super::balances::{self, LedgerKey, LedgerPart};
 use super::cash_book::Drawer;
 use super::losses::{HotelLosses, Losses};
 use super::posted::PostedFigures;
@@ -53,6 +54,31 @@ group::trees!(
     /// Not an index, because each balance includes all earlier months.
     pub(crate) const BALANCES: Tree<DayKey, Figures> =
         Tree::new(185, "balances").by_slot(|(hotel, ..)| hotel.slot()).finished();
+
+    /// The accounts of [`BALANCES`], without the ledgers.
+    pub(crate) const ACCOUNT_BALANCES: Index<DayKey, Figures> = Index::new(
+        187,
+        "balances of accounts",
+        &BALANCES.entries(|month, all| [(*month, balances::only_accounts(all))]),
+    )
+    .finished();
+
+    /// The ledgers of [`BALANCES`].
+    pub(crate) const LEDGER_BALANCES: Index<LedgerKey, LedgerPart> = Index::new(
+        188,
+        "balances of ledgers",
+        &BALANCES.entries(|month, all| balances::ledger_parts(*month, all)),
+    )
+    .finished();
+
+    /// The amounts by which each reservation changes a ledger on a day.
+    pub(crate) const LEDGER_POSTINGS: Index<LedgerKey, LedgerPart> = Index::new(
+        189,
+        "postings to ledgers",
+        &JOURNAL
+            .entries(|&(hotel, series, date, ..), row| balances::ledger_postings((hotel, series, date), row)),
+    )
+    .finished();
 
     /// The figures that have been posted for each reservation, by the hotel, the series and the key of the origin. During the import of
     /// an export, any origin has the sum of its rows on the closed days here, until the origin itself arrives.

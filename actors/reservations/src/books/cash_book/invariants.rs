@@ -4,9 +4,8 @@ use domain::Date;
 use group::View;
 
 use super::{CASH, CASH_ENTRIES, DRAWERS, Drawer};
-use crate::books::Books;
-use crate::books::queries::balances_after;
 use crate::books::state::BOOKS;
+use crate::books::{Books, balances};
 
 pub(crate) fn all(view: &View<'_>) -> Vec<String> {
     let named = |books: Books| violated(view, &books).map(|text| format!("{}: {text}", books.hotel));
@@ -35,7 +34,7 @@ fn violated(view: &View<'_>, books: &Books) -> Option<String> {
     if drawer != stored {
         return Some("the drawer of the cash book differs from its entries".to_owned());
     }
-    let in_journal = balances_after(view, books, Date(i32::MAX - 1)).get(&CASH);
+    let in_journal = balances::of_accounts(view, books, Date(i32::MAX - 1)).get(&CASH);
     (!drawer.is_moving && in_journal != drawer.balance)
         .then(|| format!("the cash book has {}, and the journal {in_journal}", drawer.balance))
 }

@@ -10,7 +10,7 @@ use super::by_hand::is_reason;
 use super::{CASH, CASH_ENTRIES, DRAWERS, Drawer, post};
 use crate::Turn;
 use crate::books::close::first_of_month;
-use crate::books::state::{BALANCES, BOOKS, JOURNAL, OPEN_DAYS};
+use crate::books::state::{ACCOUNT_BALANCES, BOOKS, JOURNAL, OPEN_DAYS};
 use crate::books::{Books, Dated, Entering};
 
 /// The number of a hotel's last entry; 0 without any.
@@ -90,7 +90,7 @@ pub(super) fn journal_balance(turn: &Turn<'_>, books: &Books, account: &Measure)
     let month = first_of_month(books.sealing.date);
     let stored = [month, first_of_month(month.plus_days(-1))]
         .into_iter()
-        .find_map(|month| turn.get(&BALANCES, &books.day_key(month)));
+        .find_map(|month| turn.get(&ACCOUNT_BALANCES, &books.day_key(month)));
     let mut balance = stored.map_or(0, |balances| balances.get(account));
     for (_, day) in turn.scan(&OPEN_DAYS, &(books.hotel, books.series), usize::MAX) {
         balance = balance.wrapping_add(day.get(account));
