@@ -33,7 +33,7 @@ pub(crate) fn find(turn: &Turn<'_>, hotel: HotelId, id: GuestId) -> Option<Guest
 /// The oldest records with a term.
 fn with_term(turn: &Turn<'_>, hotel: HotelId, (kind, text): Term) -> Vec<GuestRecord> {
     let rows = turn.scan(&GUEST_TERMS, &(hotel, kind, text), CANDIDATES_MAX);
-    rows.into_iter().filter_map(|((.., id), ())| turn.get(&GUESTS, &(hotel, id))).collect()
+    rows.into_iter().filter_map(|((.., id), _)| turn.get(&GUESTS, &(hotel, id))).collect()
 }
 
 fn has_reservation(turn: &Turn<'_>, id: GuestId) -> bool {

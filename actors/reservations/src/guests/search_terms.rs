@@ -7,6 +7,9 @@ use contracts::reservations::{ContactDetails, Guest, GuestRecord, Reservation};
 use domain::search_words::{indexed, name_keys, sort_key};
 use domain::{email, phone};
 use protocol::codec;
+use serde::{Deserialize, Serialize};
+
+use crate::records::short_hash;
 
 /// A kind and a text. Search results are ordered by kind.
 pub(crate) type Term = (u8, String);
@@ -23,6 +26,43 @@ pub(crate) const SORTED: u8 = 4;
 /// Longer domains are truncated, because key length is limited.
 const DOMAIN_CHARS_MAX: usize = 60;
 
+/// A Bloom filter of the beginnings of a guest's words. With it, a search for several words skips most guests who lack one of them,
+/// without reading their records.
+///
+/// Each letter from a to z has a bit of its own as an initial, because such words match the most guests. All other beginnings of up to
+/// [`Self::CHARS_MAX`] characters share the remaining bits.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Beginnings(u128);
+
+impl Beginnings {
+    const CHARS_MAX: usize = 4;
+    const LETTERS: u64 = 26;
+
+    pub fn of<'a>(terms: impl IntoIterator<Item = &'a Term>) -> Self {
+        let mut bits = 0;
+        for (_, text) in terms.into_iter().filter(|term| is_word(term)) {
+            for (at, last) in text.char_indices().take(Self::CHARS_MAX) {
+                let bit = if at == 0 && last.is_ascii_lowercase() {
+                    u64::from(last) - u64::from('a')
+                } else {
+                    Self::LETTERS + short_hash(&text[..at + last.len_utf8()]) % (128 - Self::LETTERS)
+                };
+                bits |= 1 << bit;
+            }
+        }
+        Self(bits)
+    }
+
+    pub const fn contains(self, other: Self) -> bool {
+        self.0 & other.0 == other.0
+    }
+}
+
+/// Whether a search can combine it with other terms.
+pub(crate) const fn is_word(term: &Term) -> bool {
+    matches!(term.0, NAME | DETAIL)
+}
+
 pub(crate) fn of_record(record: &GuestRecord) -> BTreeSet<Term> {
     let ContactDetails { name, address, postcode, city, .. } = &record.details;
     let mut terms = BTreeSet::from([(SORTED, sort_key(name))]);
@@ -34,7 +74,13 @@ pub(crate) fn of_record(record: &GuestRecord) -> BTreeSet<Term> {
     for guest in record.contacts() {
         add_guest(&mut terms, &guest);
     }
-    terms
+    // A search for letters reads the names too, and first. Most email addresses repeat the name.
+    let is_repeated = |(kind, text): &&Term| {
+        *kind == DETAIL
+            && text.starts_with(|first: char| first.is_ascii_lowercase())
+            && terms.contains(&(NAME, text.clone()))
+    };
+    terms.iter().filter(|term| !is_repeated(term)).cloned().collect()
 }
 
 /// The terms of the guests of a hold, who have no records yet.

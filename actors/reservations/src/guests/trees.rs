@@ -1,11 +1,12 @@
 //! The trees and indexes of `guests`: key, value and meaning.
 
 use contracts::privacy::AddressHash;
-use contracts::reservations::GuestRecord;
+use contracts::reservations::{Deadline, GuestRecord};
 use domain::{Date, GuestId, HotelId, ReservationId};
 use group::{Index, Tree};
 use protocol::Timestamp;
 
+use crate::guests::search_terms::Beginnings;
 use crate::guests::{matching, search_terms};
 use crate::records::{RESERVATIONS, guest_key, period};
 
@@ -14,16 +15,31 @@ group::trees!(
     pub(crate) const GUESTS: Tree<(HotelId, GuestId), GuestRecord> =
         Tree::new(125, "guests").by_slot(|(hotel, _)| hotel.slot()).finished();
 
-    /// The guests by their [terms](search_terms): the kind of a term, and its text.
-    pub(crate) const GUEST_TERMS: Index<(HotelId, u8, String, GuestId)> = Index::new(
+    /// The guests by their [terms](search_terms): the kind of a term, and its text. A word has the beginnings of all words of its guest.
+    pub(crate) const GUEST_TERMS: Index<(HotelId, u8, String, GuestId), Beginnings> = Index::new(
         126,
         "guests by term",
-        &GUESTS.keys(|&(hotel, id), record| {
-            let terms = search_terms::of_record(record).into_iter();
-            terms.map(|(kind, text)| (hotel, kind, text, id)).collect::<Vec<_>>()
+        &GUESTS.entries(|&(hotel, id), record| {
+            let terms = search_terms::of_record(record);
+            let all = Beginnings::of(&terms);
+            terms.into_iter().map(move |term| {
+                let beginnings = if search_terms::is_word(&term) { all } else { Beginnings::default() };
+                ((hotel, term.0, term.1, id), beginnings)
+            })
         }),
     )
+    .version(2)
     .finished();
+
+    /// The beginnings of the words of each open option, by its last day. Its guests have no records yet.
+    pub(crate) const OPTION_TERMS: Index<(HotelId, Date, ReservationId), Beginnings> = Index::new(
+        132,
+        "terms of options",
+        &RESERVATIONS.entries(|id, reservation| {
+            let key = (reservation.hotel, reservation.deadline(Deadline::OfOption)?, *id);
+            Some((key, Beginnings::of(&search_terms::of_hold(reservation))))
+        }),
+    );
 
     /// A hotel's guests by the time of their last change.
     pub(crate) const GUESTS_BY_CHANGE: Index<(HotelId, Timestamp, GuestId)> = Index::new(

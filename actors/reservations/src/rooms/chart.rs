@@ -18,7 +18,7 @@ use crate::records::indexes::DEADLINES;
 use crate::records::{HotelRow, RESERVATIONS, ROOMS};
 
 /// The maximum number of open options that the tape chart and the search read, earliest deadline first.
-const OPTIONS_MAX: usize = 500;
+pub(crate) const OPTIONS_MAX: usize = 500;
 
 /// The hotel, if its chart can show these nights.
 pub(crate) fn open(view: &View<'_>, id: HotelId, nights: Nights) -> Result<HotelRow, Refusal> {
@@ -109,7 +109,7 @@ fn chart(view: &View<'_>, rooms: Vec<RoomStatus>, rows: Vec<Row>, nights: Nights
 }
 
 /// A hotel's open options. They are in neither the stay index nor the guest index.
-pub(crate) fn open_options(view: &View<'_>, hotel: HotelId) -> Vec<Reservation> {
+fn open_options(view: &View<'_>, hotel: HotelId) -> Vec<Reservation> {
     let prefix = (hotel, Deadline::OfOption as u8);
     let rows = view.scan(&DEADLINES, &prefix).take(OPTIONS_MAX);
     rows.filter_map(|((.., id), ())| view.get(&RESERVATIONS, &id)).collect()

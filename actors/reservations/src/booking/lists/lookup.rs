@@ -1,4 +1,4 @@
-//! Guest search at the front desk. It reads the index of search terms, and the records of the rarest word.
+//! Guest search at the front desk. It reads the index rows of the rarest word, and the records of the guests who may have the others.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -16,15 +16,16 @@ use super::of_guest;
 use crate::booking::indexes::{BY_NUMBER, BY_REFERENCE};
 use crate::booking::visible::find_in_view;
 use crate::guests::search_terms;
-use crate::guests::search_terms::{DETAIL, NAME, SORTED, Term};
-use crate::guests::trees::{GUEST_TERMS, GUESTS};
+use crate::guests::search_terms::{Beginnings, DETAIL, NAME, SORTED, Term};
+use crate::guests::trees::{GUEST_TERMS, GUESTS, OPTION_TERMS};
 use crate::hotel::queries::{business_date, hotel};
-use crate::records::short_hash;
+use crate::records::{RESERVATIONS, short_hash};
+use crate::rooms::chart::OPTIONS_MAX;
 use crate::rooms::trees::{OCCUPIED_ROOMS, ROOM_NUMBERS};
 
-/// The maximum number of index rows read per word.
+/// The most index rows of each word that are read to find the rarest. After as many, a page ends as soon as it has a guest.
 const ROWS_MAX: usize = 2_000;
-/// The maximum number of words looked up in the index. Any others are compared with the records.
+/// The maximum number of words looked up in the index. Any others only filter their rows.
 const WORDS_MAX: usize = 3;
 /// After this many records, a page ends as soon as it has a guest.
 const READS_MAX: usize = 250;
@@ -40,7 +41,11 @@ type Row = (HotelId, u8, String, GuestId);
 
 /// A search word, as a set of term prefixes of which a guest must match one. They are sorted, and none is a
 /// prefix of another.
-struct Word(Vec<Term>);
+struct Word {
+    terms: Vec<Term>,
+    /// Those of each term.
+    beginnings: Vec<Beginnings>,
+}
 
 #[group::handler]
 fn list_guests(view: &View<'_>, request: &ListGuests) -> Result<GuestPage, Refusal> {
@@ -73,13 +78,51 @@ fn list_guests(view: &View<'_>, request: &ListGuests) -> Result<GuestPage, Refus
 
 /// The open options whose guests match all words.
 fn options_with(view: &View<'_>, hotel: HotelId, words: &[Word]) -> Vec<Reservation> {
-    let mut options =
-        if words.is_empty() { Vec::new() } else { crate::rooms::chart::open_options(view, hotel) };
-    options.retain(|option| {
-        let all = search_terms::of_hold(option);
-        words.iter().all(|word| all.iter().any(|term| word.matches(term)))
-    });
-    options
+    if words.is_empty() {
+        return Vec::new();
+    }
+    let rows =
+        view.scan(&OPTION_TERMS, &(hotel,)).take(OPTIONS_MAX).filter(|(_, all)| may_match(words, *all));
+    let options = rows.filter_map(|((.., id), _)| view.get(&RESERVATIONS, &id));
+    options.filter(|option| matches(words, &search_terms::of_hold(option))).collect()
+}
+
+fn matches(words: &[Word], terms: &BTreeSet<Term>) -> bool {
+    words.iter().all(|word| terms.iter().any(|term| word.matches(term)))
+}
+
+/// False only if a guest with these beginnings lacks one of the words.
+fn may_match(words: &[Word], all: Beginnings) -> bool {
+    words.iter().all(|word| word.may_be_in(all))
+}
+
+/// The position of the word whose rows give a page the soonest.
+///
+/// It reads a row of each word in turn, until one has no more, or has more than `limit` guests who may match. All words lead to the
+/// same guests, so that one is the rarest. The cost follows from the share of the guests who match, and not from their number.
+///
+/// If no word gets that far, the rows serve as a sample. For `m s a`, one in 23 of the guests with `m` or `s` may have `a`, and one in
+/// six of those with `a` or `s` have `m`. So `a` has the fewest rows.
+fn rarest(view: &View<'_>, hotel: HotelId, words: &[Word], limit: usize) -> usize {
+    if words.len() < 2 {
+        return 0;
+    }
+    let compared = &words[..words.len().min(WORDS_MAX)];
+    let mut scans: Vec<_> = compared.iter().map(|word| word.rows(view, hotel, None)).collect();
+    let (mut found, mut seen) = ([0_usize; WORDS_MAX], [0_usize; WORDS_MAX]);
+    for _ in 0..ROWS_MAX {
+        for (nth, rows) in scans.iter_mut().enumerate() {
+            let Some((_, all)) = rows.next() else { return nth };
+            found[nth] += usize::from(may_match(words, all));
+            if found[nth] > limit {
+                return nth;
+            }
+            for (seen, word) in seen.iter_mut().zip(compared) {
+                *seen += usize::from(word.may_be_in(all));
+            }
+        }
+    }
+    (0..compared.len()).min_by_key(|nth| seen[*nth]).unwrap_or(0)
 }
 
 /// One page of results: first the `named` guests, then guests who match all words. The scan follows the index
@@ -93,16 +136,8 @@ fn search(
 ) -> (Vec<GuestRecord>, Option<GuestPosition>) {
     let own = request.hotel;
     let limit = request.limit.clamp(1, 100) as usize;
-    let compared = if words.len() > 1 { WORDS_MAX } else { 0 };
-    let of_words: Vec<Vec<Row>> =
-        words.iter().take(compared).map(|word| word.rows(view, own, None).take(ROWS_MAX).collect()).collect();
-    let rarest = (0..of_words.len()).min_by_key(|nth| of_words[*nth].len()).unwrap_or(0);
-    let lead = request.after.as_ref().map_or(rarest, |at| usize::from(at.word));
-    // If all rows of a word were read, guests outside them can be skipped without reading their records.
-    let complete = of_words.iter().filter(|rows| rows.len() < ROWS_MAX);
-    let required: Vec<BTreeSet<GuestId>> =
-        complete.map(|rows| rows.iter().map(|row| row.3).collect()).collect();
-
+    let lead =
+        request.after.as_ref().map_or_else(|| rarest(view, own, words, limit), |at| usize::from(at.word));
     let after: Option<Row> = request.after.as_ref().map(|at| (own, at.kind, at.term.clone(), at.guest));
     let mut rows: Vec<Row> = named.iter().map(|guest| (own, NAMED, start.to_owned(), *guest)).collect();
     rows.retain(|row| after.as_ref().is_none_or(|after| row > after));
@@ -111,7 +146,7 @@ fn search(
     // A guest with several matching terms is listed only at the first.
     let is_listed_at = |record: &GuestRecord, row: &Row| {
         let all = search_terms::of_record(record);
-        words.iter().all(|word| all.iter().any(|term| word.matches(term)))
+        matches(words, &all)
             && all
                 .iter()
                 .find(|term| words[lead].matches(term))
@@ -121,14 +156,15 @@ fn search(
     let mut reads = 0;
     let mut last = None;
     let mut is_cut = false;
-    for (scanned, row) in rows.into_iter().chain(indexed).enumerate() {
+    let rows = rows.into_iter().map(|row| (row, Beginnings::default())).chain(indexed);
+    for (scanned, (row, all)) in rows.enumerate() {
         if scanned >= ROWS_MAX && !items.is_empty() {
             is_cut = true;
             break;
         }
         let is_named = row.1 == NAMED;
         let guest = row.3;
-        if is_named || (!named.contains(&guest) && required.iter().all(|guests| guests.contains(&guest))) {
+        if is_named || (may_match(words, all) && !named.contains(&guest)) {
             let record =
                 view.get(&GUESTS, &(own, guest)).filter(|record| is_named || is_listed_at(record, &row));
             if (reads >= READS_MAX && !items.is_empty()) || (record.is_some() && items.len() == limit) {
@@ -190,20 +226,30 @@ impl Word {
         let mut terms: Vec<_> = terms.into_iter().collect();
         terms.sort();
         terms.dedup_by(|next, kept| next.0 == kept.0 && next.1.starts_with(kept.1.as_str()));
-        Self(terms)
+        let beginnings = terms.iter().map(|term| Beginnings::of([term])).collect();
+        Self { terms, beginnings }
     }
 
     fn matches(&self, term: &Term) -> bool {
-        self.0.iter().any(|(kind, start)| *kind == term.0 && term.1.starts_with(start.as_str()))
+        self.terms.iter().any(|(kind, start)| *kind == term.0 && term.1.starts_with(start.as_str()))
+    }
+
+    fn may_be_in(&self, all: Beginnings) -> bool {
+        self.beginnings.iter().any(|own| all.contains(*own))
     }
 
     /// The word's index rows after a position, in index order.
-    fn rows(&self, view: &View<'_>, hotel: HotelId, after: Option<&Row>) -> impl Iterator<Item = Row> {
-        self.0.iter().flat_map(move |(kind, start)| {
+    fn rows(
+        &self,
+        view: &View<'_>,
+        hotel: HotelId,
+        after: Option<&Row>,
+    ) -> impl Iterator<Item = (Row, Beginnings)> {
+        self.terms.iter().flat_map(move |(kind, start)| {
             let first = (hotel, *kind, start.clone(), GuestId(0));
             let from = after.filter(|after| **after > first).unwrap_or(&first);
             let end = (hotel, *kind, format!("{start}{}", char::MAX));
-            view.scan_after(&GUEST_TERMS, &(hotel,), from, false).until(&end).map(|(row, ())| row)
+            view.scan_after(&GUEST_TERMS, &(hotel,), from, false).until(&end)
         })
     }
 }
