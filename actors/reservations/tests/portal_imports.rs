@@ -69,12 +69,23 @@ fn both_orders_judge_a_pair_alike() {
 }
 
 #[test]
-fn a_row_is_not_called_new_if_a_day_has_more_arrivals_than_are_compared() {
+fn a_row_may_be_a_portals_booking_without_a_name() {
+    let bench = open();
+    let mut nameless = message();
+    nameless.guest.name = nameless.id.clone();
+    let reservation = send(&bench, nameless).reservation.unwrap();
+    let record = RecordReservations { hotel: hotel().id, reservations: vec![row("R-1", "Jo Roe", 20_000)] };
+    let outcomes = bench.call(&staff(hotel().id), PreviewRecording { record, numbers: Vec::new() }).unwrap();
+    assert_eq!(outcomes, [Ok(RecordOutcome::Resembles { reservation, is_certain: false })]);
+}
+
+#[test]
+fn a_row_is_not_called_new_if_it_has_more_namesakes_than_are_compared() {
     let bench = open();
     let request = |reservations| RecordReservations { hotel: hotel().id, reservations };
     let cancelled = |nth: u32| ExternalReservation {
         status: ExternalStatus::Cancelled,
-        ..row(&format!("C-{nth}"), IMPORTED_NAME, 100)
+        ..row(&format!("C-{nth}"), "Al Roe", 100)
     };
     let preview = || {
         let record = request(vec![row("R-1", "Jo Roe", 100)]);

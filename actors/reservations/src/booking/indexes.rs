@@ -13,6 +13,7 @@ use group::{Counter, Index};
 use protocol::Timestamp;
 
 use crate::booking::external;
+use crate::booking::external::doubles;
 use crate::booking::external::matching::Profile;
 use crate::booking::lists::booking_index;
 use crate::booking::privacy::holds;
@@ -86,6 +87,15 @@ group::trees!(
             let keys = Profile::is_listed(reservation).then(|| Profile::of(reservation).keys());
             keys.into_iter().flatten().map(|key| (reservation.hotel, key, *id)).collect::<Vec<_>>()
         }),
+    )
+    .finished();
+
+    /// Confirmed reservations by the hash of a word of a guest's name and a period of the stay, until erasure. An import looks here
+    /// for the doubles of its rows.
+    pub(crate) const BY_NAME: Index<(HotelId, u64, ReservationId), doubles::Span> = Index::new(
+        214,
+        "reservations by name",
+        &RESERVATIONS.entries(|_, reservation| doubles::by_name(reservation)),
     )
     .finished();
 

@@ -4,13 +4,30 @@
 use std::collections::BTreeMap;
 
 use contracts::reservations::{NameMatch, Reservation, Source};
-use domain::{HotelId, ReservationId, StayDates};
+use domain::{Date, HotelId, ReservationId};
 use group::View;
 
 use super::matching::{CANDIDATES_MAX, Likeness, NUMBER_BYTES_MIN, Profile, likeness};
-use crate::booking::indexes::{BOOKING_LIST, BY_LIKENESS};
-use crate::booking::lists::booking_index::{BY_CHECK_IN, SHORT_NIGHTS_MAX, Sublist};
+use crate::booking::indexes::{BOOKING_LIST, BY_LIKENESS, BY_NAME};
+use crate::booking::lists::booking_index::Sublist;
 use crate::records::RESERVATIONS;
+
+/// The first arrival and the last departure.
+pub(crate) type Span = (Date, Date);
+
+/// The entries of a reservation in [`BY_NAME`].
+pub(crate) fn by_name(reservation: &Reservation) -> Vec<((HotelId, u64, ReservationId), Span)> {
+    if !reservation.was_confirmed() {
+        return Vec::new();
+    }
+    let profile = Profile::of(reservation);
+    let keys = profile.name_keys(is_of_portal(reservation)).into_iter();
+    keys.map(|key| ((reservation.hotel, key, reservation.id), profile.span)).collect()
+}
+
+fn is_of_portal(reservation: &Reservation) -> bool {
+    Profile::is_listed(reservation) && matches!(reservation.origin.source, Source::Channel { .. })
+}
 
 /// Whether an import with the row's number is another guest's, as when a running number restarts. On the same nights, one word in common
 /// shows a name that was corrected.
@@ -30,6 +47,16 @@ struct Candidate {
 }
 
 impl Candidate {
+    fn new(known: Reservation) -> Self {
+        Self {
+            id: known.id,
+            is_of_portal: is_of_portal(&known),
+            was_imported: known.was_imported(),
+            profile: Profile::of(&known),
+            reference: known.booker.reference,
+        }
+    }
+
     /// Two systems can have the same number, so a reference alone is never certain.
     fn likeness(&self, row: &Profile, reference: &str) -> Option<Likeness> {
         let other = &self.profile;
@@ -55,55 +82,53 @@ impl Candidate {
 pub(super) struct Search<'a, 'b> {
     view: &'a View<'b>,
     hotel: HotelId,
-    /// By list and day, so that each is read once.
-    arrivals: BTreeMap<(u64, i64), Vec<Candidate>>,
+    /// By their key in [`BY_NAME`]. These and the candidates are kept, so that each is read once.
+    namesakes: BTreeMap<u64, Vec<(ReservationId, Span)>>,
+    candidates: BTreeMap<ReservationId, Option<Candidate>>,
 }
 
 impl<'a, 'b> Search<'a, 'b> {
     pub fn new(view: &'a View<'b>, hotel: HotelId) -> Self {
-        Self { view, hotel, arrivals: BTreeMap::new() }
+        Self { view, hotel, namesakes: BTreeMap::new(), candidates: BTreeMap::new() }
     }
 
-    /// The likeliest booking, and whether a number or a day has more than [`CANDIDATES_MAX`], so that some were not compared.
+    /// The likeliest booking, and whether a number, a name or a day has more than [`CANDIDATES_MAX`], so that some were not compared.
     pub fn likeliest(&mut self, row: &Profile, id: &str) -> (Option<(Likeness, ReservationId)>, bool) {
         let (view, hotel) = (self.view, self.hotel);
         // An earlier import may have joined the rows that are now renumbered.
         let reference = id.split_once('~').map_or(id, |(number, _)| number);
         let by_reference = view.scan(&BOOKING_LIST, &(hotel, Sublist::Reference(reference).key()));
         let by_number = row.number_keys(false).flat_map(|key| view.scan(&BY_LIKENESS, &(hotel, key)));
-        let numbered = read(view, by_reference.map(|(key, _)| key.3).chain(by_number.map(|(key, ())| key.2)));
-        // A stay with one of the row's nights began shortly before it, unless it is one of the few long ones.
+        let numbered = by_reference.map(|(key, _)| key.3).chain(by_number.map(|(key, ())| key.2));
+        let numbered: Vec<_> = numbered.take(CANDIDATES_MAX + 1).collect();
+        // A row without a name may be any portal's booking with the same stay.
+        let days = row.arrival_keys(false).filter(|_| row.is_nameless());
+        let arrivals = days.flat_map(|key| view.scan(&BY_LIKENESS, &(hotel, key)));
+        let mut others: Vec<_> = arrivals.map(|(key, ())| key.2).take(CANDIDATES_MAX + 1).collect();
+        let mut is_cut_short = numbered.len().max(others.len()) > CANDIDATES_MAX;
         let (arrival, departure) = row.span;
-        let days =
-            |list: u64, nights: i32| (arrival.0 - nights..departure.0).map(move |day| (list, i64::from(day)));
-        let days =
-            days(BY_CHECK_IN, SHORT_NIGHTS_MAX).chain(days(Sublist::Long.key(), StayDates::NIGHTS_MAX));
-        for (list, day) in days.clone() {
-            let of_day = || read(view, view.scan(&BOOKING_LIST, &(hotel, list, day)).map(|(key, _)| key.3));
-            self.arrivals.entry((list, day)).or_insert_with(of_day);
+        for key in row.namesake_keys() {
+            let namesakes = self.namesakes.entry(key).or_insert_with(|| {
+                let entries = view.scan(&BY_NAME, &(hotel, key)).take(CANDIDATES_MAX + 1);
+                entries.map(|(key, span)| (key.2, span)).collect()
+            });
+            is_cut_short |= namesakes.len() > CANDIDATES_MAX;
+            let in_house = namesakes.iter().filter(|(_, span)| span.0 < departure && arrival < span.1);
+            others.extend(in_house.map(|(id, _)| *id));
         }
-        let lists: Vec<_> = days.map(|day| &self.arrivals[&day]).collect();
-        let in_house = lists.iter().copied().flatten().filter(|other| row.shares_night(&other.profile));
-        let judged =
-            in_house.chain(&numbered).filter_map(|other| Some((other.likeness(row, reference)?, other)));
+        for id in others.iter().chain(&numbered) {
+            self.candidates.entry(*id).or_insert_with(|| view.get(&RESERVATIONS, id).map(Candidate::new));
+        }
+        let candidate = |id: &ReservationId| self.candidates[id].as_ref();
+        let in_house = others.iter().filter_map(candidate).filter(|other| row.shares_night(&other.profile));
+        let all = in_house.chain(numbered.iter().filter_map(candidate));
+        let judged = all.filter_map(|other| Some((other.likeness(row, reference)?, other)));
         // Imports come last, and the oldest first: the others may be rows of the same file.
         let best = judged.min_by_key(|(likeness, Candidate { id, was_imported, profile, .. })| {
             let differences =
                 [profile.span.0 != arrival, profile.span.1 != departure, profile.total != row.total];
             (*likeness, *was_imported, differences, *id)
         });
-        let is_cut_short = lists.iter().copied().chain([&numbered]).any(|list| list.len() > CANDIDATES_MAX);
         (best.map(|(likeness, other)| (likeness, other.id)), is_cut_short)
     }
-}
-
-fn read(view: &View<'_>, ids: impl Iterator<Item = ReservationId>) -> Vec<Candidate> {
-    let candidate = |known: Reservation| Candidate {
-        id: known.id,
-        is_of_portal: Profile::is_listed(&known) && matches!(known.origin.source, Source::Channel { .. }),
-        was_imported: known.was_imported(),
-        profile: Profile::of(&known),
-        reference: known.booker.reference,
-    };
-    ids.take(CANDIDATES_MAX + 1).filter_map(|id| view.get(&RESERVATIONS, &id)).map(candidate).collect()
 }

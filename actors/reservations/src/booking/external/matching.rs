@@ -21,11 +21,13 @@ use crate::Turn;
 use crate::booking::indexes::BY_LIKENESS;
 use crate::records::RESERVATIONS;
 
-/// The most reservations that are compared for one number or one day of arrival. A pair that is missed would be booked twice, so it is
+/// The most reservations that are compared for one number, name or day of arrival. A pair that is missed would be booked twice, so it is
 /// far above the arrivals of any day.
 pub(super) const CANDIDATES_MAX: usize = 5_000;
 /// Shorter numbers can be equal by chance.
 pub(super) const NUMBER_BYTES_MIN: usize = 4;
+/// Names are listed by periods of this length. Most stays lie within one.
+const PERIOD_DAYS: i32 = 16;
 
 /// The evidence that two records are one booking, the strongest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -149,6 +151,45 @@ impl Profile {
             .collect()
     }
 
+    /// Whether its booker has no name.
+    pub(super) fn is_nameless(&self) -> bool {
+        self.names.first().is_none_or(|name| name.words().is_empty())
+    }
+
+    /// Its keys in [`BY_NAME`](crate::booking::indexes::BY_NAME): one for each word of its guests' names, which tells whether that is
+    /// the last one. A portal's booking without a name is under the empty word.
+    pub(super) fn name_keys(&self, is_of_portal: bool) -> BTreeSet<u64> {
+        let nameless = (is_of_portal && self.is_nameless()).then_some((true, ""));
+        let words = self.names.iter().flat_map(|name| {
+            name.words().iter().rev().enumerate().map(|(nth, word)| (nth == 0, word.as_str()))
+        });
+        self.keys_of(words.chain(nameless))
+    }
+
+    /// The [`Self::name_keys`] of the bookings whose names may be as close as [`NameMatch::LastWord`].
+    ///
+    /// Either such a name has the last word of ours, or its last word is one of ours. So Maria Silva is compared with the guests who are
+    /// called Silva, and with those whose name ends with Maria, but not with every Maria.
+    pub(super) fn namesake_keys(&self) -> BTreeSet<u64> {
+        let words = self.names.iter().flat_map(|name| {
+            let as_last = name.words().iter().map(|word| (true, word.as_str()));
+            as_last.chain(name.words().last().map(|word| (false, word.as_str())))
+        });
+        self.keys_of(words.chain([(true, "")]))
+    }
+
+    /// A key for each word and each period that has a day of its stays.
+    fn keys_of<'a>(&self, words: impl Iterator<Item = (bool, &'a str)>) -> BTreeSet<u64> {
+        let period = |day: Date| day.0.div_euclid(PERIOD_DAYS);
+        let periods: BTreeSet<i32> =
+            self.stays.iter().flat_map(|stay| period(stay.0)..=period(stay.1)).collect();
+        let mut keys = BTreeSet::new();
+        for (is_last, word) in words {
+            keys.extend(periods.iter().map(|period| hash(is_last, &period.to_be_bytes(), word.as_bytes())));
+        }
+        keys
+    }
+
     /// The hotel's reservations of the other kind that may be this booking, the likeliest first.
     pub(super) fn in_view(&self, view: &View<'_>, hotel: HotelId) -> Vec<(Likeness, Reservation)> {
         let entries =
@@ -213,7 +254,7 @@ impl Profile {
         numbers.map(move |number| hash(is_import, b"number", number.as_bytes()))
     }
 
-    fn arrival_keys(&self, is_import: bool) -> impl Iterator<Item = u64> {
+    pub(super) fn arrival_keys(&self, is_import: bool) -> impl Iterator<Item = u64> {
         let days: BTreeSet<Date> = self.stays.iter().map(|(check_in, ..)| *check_in).collect();
         days.into_iter().map(move |day| hash(is_import, b"arrival", &day.0.to_be_bytes()))
     }
@@ -257,6 +298,6 @@ fn numbers<'a>(id: &'a str, keys: impl Iterator<Item = &'a str>) -> Vec<String> 
     once(id.split_once("/part-").map_or(id, |(number, _)| number)).chain(rooms).map(plain_number).collect()
 }
 
-fn hash(is_import: bool, kind: &[u8], value: &[u8]) -> u64 {
-    codec::hash128(&[&[u8::from(is_import)], kind, value]) as u64
+fn hash(flag: bool, kind: &[u8], value: &[u8]) -> u64 {
+    codec::hash128(&[&[u8::from(flag)], kind, value]) as u64
 }

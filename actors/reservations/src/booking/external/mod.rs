@@ -4,7 +4,7 @@
 
 pub(crate) mod channel;
 mod details;
-mod doubles;
+pub(crate) mod doubles;
 pub(crate) mod entered;
 pub(crate) mod matching;
 pub(crate) mod provisional;

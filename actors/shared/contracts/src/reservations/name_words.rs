@@ -32,6 +32,10 @@ impl NameWords {
         Self(words.map(sort_key).filter(|word| word.len() > 1).map(folded).collect())
     }
 
+    pub fn words(&self) -> &[String] {
+        &self.0
+    }
+
     pub fn compare(&self, Self(theirs): &Self) -> NameMatch {
         let ours = &self.0;
         let is_within = |one: &[String], other: &[String]| one.iter().all(|word| other.contains(word));
