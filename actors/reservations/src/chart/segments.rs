@@ -6,6 +6,7 @@ use group::View;
 
 use crate::Turn;
 use crate::chart::trees::{ROOM_SEGMENTS, RoomSegmentKey, SEGMENTS, Segment, SegmentKey};
+use crate::records::NO_ROOM;
 
 /// The number of rows that a turn reads at a time.
 const PAGE: usize = 256;
@@ -84,7 +85,7 @@ pub(crate) fn ending(view: &View<'_>, room_type: RoomTypeId, from: Date, last: D
 }
 
 /// The rows of a room that have a night from `from` to before `until`, in a turn. Stays in a room do not overlap,
-/// so the scan ends with the first that ends later. Of the stays in [`NO_ROOM`](crate::records::NO_ROOM), it
+/// so the scan ends with the first that ends later. Of the stays in [`NO_ROOM`], it
 /// therefore finds for certain only those that end by `until`.
 pub(crate) fn in_room(
     turn: &Turn<'_>,
@@ -112,6 +113,14 @@ pub(crate) fn in_room_of_view(view: &View<'_>, room: &Room, from: Date, until: D
     let after = (room.room_type, room.id, from, ReservationId(u128::MAX), u16::MAX);
     let rows = view.scan_after(&ROOM_SEGMENTS, &prefix, &after, false);
     rows.take_while(|(_, segment)| segment.from < until).map(without_room).collect()
+}
+
+/// The rows of a room type that wait for a room, and have a night from `from` to before `until`.
+pub(crate) fn without_rooms(view: &View<'_>, room_type: RoomTypeId, from: Date, until: Date) -> Vec<Row> {
+    let after = (room_type, NO_ROOM, from, ReservationId(u128::MAX), u16::MAX);
+    let last = (room_type, NO_ROOM, until.plus_days(StayDates::NIGHTS_MAX - 1));
+    let rows = view.scan_after(&ROOM_SEGMENTS, &(room_type, NO_ROOM), &after, false).through(&last);
+    rows.filter(|(_, segment)| segment.from < until).map(without_room).collect()
 }
 
 const fn without_room(((room_type, _, until, id, stay), segment): (RoomSegmentKey, Segment)) -> Row {

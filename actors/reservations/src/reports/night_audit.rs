@@ -3,24 +3,25 @@
 use std::collections::BTreeSet;
 
 use contracts::reservations::{
-    AuditTask, CALENDAR_NIGHTS_MAX, Day, DayList, GetDay, GetNightAudit, ListedStay, Measure, Night,
-    NightAudit, Nights, Overbooking, Refusal, Room, StayStatus, TASKS_LISTED_MAX,
+    AuditTask, CALENDAR_NIGHTS_MAX, Day, DayList, GetDay, GetNightAudit, ListedStay, Measure, NightAudit,
+    Nights, Overbooking, Refusal, Room, Stay, StayStatus, TASKS_LISTED_MAX,
 };
-use domain::{Date, Hotel, ReservationId};
+use domain::{Date, Hotel, ReservationId, RoomType, StayMail};
 use group::View;
 
 use crate::booking::indexes::PAYMENT_REQUESTED;
-use crate::booking::is_cancelled_at_portal;
+use crate::booking::keys;
 use crate::booking::lists::day_list::Reader;
 use crate::booking::lists::{day_list, deadlines, missing_invoices};
+use crate::chart::segments;
 use crate::hotel::queries::{business_date, hotel};
 use crate::inventory::calendar::Calendar;
 use crate::invoices::trees::{OUTDATED_INVOICES, STAYS_IN_DOUBT};
 use crate::reports::trees::{
-    DISPUTED, EXPOSED_KEYS, OPEN_BALANCES, OWED_TO_GUESTS, PORTAL_QUESTIONS, UNDELIVERABLE_MAILS,
-    UNEXPLAINED_REFUNDS, UNSENT_MAILS, VIRTUAL_CARDS,
+    CANCELLED_AT_PORTAL, DISPUTED, EXPOSED_KEYS, OPEN_BALANCES, OWED_TO_GUESTS, PORTAL_QUESTIONS,
+    UNDELIVERABLE_MAILS, UNEXPLAINED_REFUNDS, UNSENT_MAILS, VIRTUAL_CARDS,
 };
-use crate::rooms::stay_index::{ANY_DATE, with_status};
+use crate::rooms::stay_index::with_status;
 use crate::rooms::trees::{ROOM_COUNTS, numbered_types};
 
 #[group::handler]
@@ -46,8 +47,7 @@ fn get_day(view: &View<'_>, request: &GetDay) -> Result<Day, Refusal> {
     for &(task, id, stay) in kinds.flat_map(|tasks| tasks.iter().take(TASKS_LISTED_MAX)) {
         let Some(reservation) = reader.reservation(id) else { continue };
         let card = reservation.due_from_virtual_card();
-        let keys_obstacle =
-            (task == AuditTask::KeysWithheld).then(|| crate::booking::keys::obstacle(reservation));
+        let keys_obstacle = (task == AuditTask::KeysWithheld).then(|| keys::obstacle(reservation));
         let invoice_gap =
             if task == AuditTask::MissingInvoice { reservation.invoice_gap(&hotel) } else { None };
         let stays = reservation.stays.iter();
@@ -75,7 +75,7 @@ fn get_day(view: &View<'_>, request: &GetDay) -> Result<Day, Refusal> {
     Ok(Day { lists, audit, task_stays, had_business })
 }
 
-/// Tasks for stays that are overdue to arrive or depart, are in house, or arrive soon.
+/// Tasks for stays that are overdue to arrive or depart, or lack a room or the text on keys.
 fn tasks_of_stays(
     view: &View<'_>,
     hotel: &Hotel,
@@ -96,22 +96,23 @@ fn tasks_of_stays(
     let in_doubt = view.scan(&STAYS_IN_DOUBT, &prefix).until(&(hotel.id, today));
     tasks.extend(in_doubt.map(|((.., id, stay), ())| (AuditTask::OverdueArrival, id, Some(stay))));
     let soon = today..=today.plus_days(1);
-    let numbered = numbered_types(view, hotel.id);
-    let lacks_room = |night: &Night| {
-        night.room.is_none() && soon.contains(&night.date) && numbered.contains(&night.occupied_type())
+    let lacks_room = |stay: &Stay| match stay.state.status() {
+        StayStatus::Expected => soon.contains(&stay.check_in()),
+        status => status == StayStatus::InHouse,
     };
-    let mut rows = with_status(view, hotel.id, StayStatus::InHouse, ANY_DATE);
-    rows.extend(with_status(view, hotel.id, StayStatus::Expected, soon.clone()));
-    for ((.., id, number), row) in rows {
-        let Some(reservation) = reader.reservation(id) else { continue };
-        if reservation.stay(number).is_some_and(|stay| stay.nights.iter().any(lacks_room)) {
-            tasks.insert((AuditTask::NoRoom, id, Some(number)));
+    for room_type in numbered_types(view, hotel.id) {
+        for ((.., id, number), _) in segments::without_rooms(view, room_type, today, today.plus_days(2)) {
+            if reader.reservation(id).and_then(|reservation| reservation.stay(number)).is_some_and(lacks_room)
+            {
+                tasks.insert((AuditTask::NoRoom, id, Some(number)));
+            }
         }
-        if row.check_in == today && crate::booking::keys::is_withheld(reservation, hotel) {
-            tasks.insert((AuditTask::KeysWithheld, id, None));
-        }
-        if row.status == StayStatus::InHouse && is_cancelled_at_portal(reservation) {
-            tasks.insert((AuditTask::CancelledAtPortal, id, None));
+    }
+    if hotel.mail_texts.iter().any(|texts| texts.of(StayMail::Keys).is_some()) {
+        for ((.., id, _), _) in with_status(view, hotel.id, StayStatus::Expected, today..=today) {
+            if reader.reservation(id).is_some_and(|reservation| keys::is_withheld(reservation, hotel)) {
+                tasks.insert((AuditTask::KeysWithheld, id, None));
+            }
         }
     }
     tasks
@@ -128,6 +129,7 @@ fn audit(view: &View<'_>, hotel: &Hotel, reader: &mut Reader<'_>) -> NightAudit 
         (AuditTask::PortalAmount, &PORTAL_QUESTIONS),
         (AuditTask::OwedToGuest, &OWED_TO_GUESTS),
         (AuditTask::OutdatedInvoice, &OUTDATED_INVOICES),
+        (AuditTask::CancelledAtPortal, &CANCELLED_AT_PORTAL),
         (AuditTask::Dispute, &DISPUTED),
         (AuditTask::UnsentMail, &UNSENT_MAILS),
     ] {
@@ -150,8 +152,11 @@ fn audit(view: &View<'_>, hotel: &Hotel, reader: &mut Reader<'_>) -> NightAudit 
     let (mut overbookings, mut missing_doors) = (Vec::new(), Vec::new());
     let closed = std::cell::LazyCell::new(|| crate::records::closed_from_in_view(view, hotel.id, today));
     let fed = crate::feeds::rooms_with_feeds(view, hotel.id);
-    for room_type in &hotel.room_types {
-        let calendar = Calendar::in_view(view, room_type.id, nights.from, nights.to);
+    // Online sales begin with the calendar date, which can be the day after the business date.
+    let calendar =
+        |room_type: &RoomType| Calendar::in_view(view, room_type.id, today, nights.to.plus_days(1));
+    let calendars: Vec<_> = hotel.room_types.iter().map(calendar).collect();
+    for (room_type, calendar) in hotel.room_types.iter().zip(&calendars) {
         let doors = view.get(&ROOM_COUNTS, &(hotel.id, room_type.id)).unwrap_or(0) as u32;
         let night = calendar.first_above(nights, doors).filter(|_| room_type.rooms <= doors);
         if room_type.active && doors > 0 && (room_type.rooms > doors || night.is_some()) {
@@ -190,6 +195,6 @@ fn audit(view: &View<'_>, hotel: &Hotel, reader: &mut Reader<'_>) -> NightAudit 
         loss,
         untaxed_from: hotel.untaxed_from(today).filter(|_| hotel.active),
         missing_doors,
-        online_sales: super::online_sales::of_hotel(view, hotel),
+        online_sales: super::online_sales::of_hotel(view, hotel, &calendars),
     }
 }

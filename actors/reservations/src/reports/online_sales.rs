@@ -18,7 +18,8 @@ const STAYS_PRICED_MAX: usize = 7;
 const USUAL_NIGHTS_MAX: u32 = 7;
 const USUAL_DAYS_AHEAD: i32 = 30;
 
-pub(super) fn of_hotel(view: &View<'_>, hotel: &Hotel) -> OnlineSales {
+/// `calendars` has one for each room type, from today until [`CALENDAR_NIGHTS_MAX`] days later.
+pub(super) fn of_hotel(view: &View<'_>, hotel: &Hotel, calendars: &[Calendar]) -> OnlineSales {
     let settings = view.get(&SETTINGS, &0).unwrap_or_default();
     let today = zone::today(&zone::named(&hotel.time_zone), clock::now_in(view, hotel.id));
     let last = today.plus_days(settings.horizon_days.min(CALENDAR_NIGHTS_MAX.unsigned_abs()) as i32);
@@ -26,13 +27,14 @@ pub(super) fn of_hotel(view: &View<'_>, hotel: &Hotel) -> OnlineSales {
     let mut unsold_by_stay = BTreeMap::new();
     let mut nights_with_room = BTreeSet::<Date>::new();
     let (mut room_types, mut limited) = (Vec::new(), Vec::new());
-    for room_type in hotel.room_types.iter().filter(|one| hotel.active && one.active) {
+    for (room_type, calendar) in
+        hotel.room_types.iter().zip(calendars).filter(|(one, _)| hotel.active && one.active)
+    {
         let (private, public): (Vec<_>, Vec<_>) =
             room_type.rate_plans.iter().filter(|plan| plan.active).partition(|plan| plan.is_private);
         if public.is_empty() && !private.is_empty() {
             continue;
         }
-        let calendar = &Calendar::in_view(view, room_type.id, today, last);
         let is_open = |night| public.iter().any(|plan| !calendar.restrictions(Some(plan.id), night).closed);
         let open = || (today.0..last.0).map(Date).filter(|night| is_open(*night));
         let free: BTreeSet<_> =

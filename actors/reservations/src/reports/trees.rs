@@ -1,10 +1,11 @@
 //! The trees and indexes of `reports`: key, value and meaning.
 
-use contracts::reservations::{Reservation, Status};
+use contracts::reservations::{Reservation, Status, StayStatus};
 use domain::{Date, HotelId, ReservationId};
 use group::Index;
 use protocol::Timestamp;
 
+use crate::booking::is_cancelled_at_portal;
 use crate::records::RESERVATIONS;
 
 group::trees!(
@@ -80,6 +81,16 @@ group::trees!(
         152,
         "reservations with a question to their portal",
         &RESERVATIONS.keys(|_, reservation| task_if(reservation, reservation.has_portal_question())),
+    );
+
+    /// A hotel's reservations whose guests are in house, although their portal has cancelled.
+    pub(crate) const CANCELLED_AT_PORTAL: Index<(HotelId, ReservationId)> = Index::new(
+        154,
+        "reservations in house that their portal has cancelled",
+        &RESERVATIONS.keys(|_, reservation| {
+            let is_in_house = reservation.all_stays().any(|(_, status)| status == StayStatus::InHouse);
+            task_if(reservation, is_in_house && is_cancelled_at_portal(reservation))
+        }),
     );
 
     /// A hotel's reservations with an amount to charge to a virtual card, by the first day for that.
