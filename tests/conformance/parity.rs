@@ -20,6 +20,7 @@ const ONLY_AT_DESK: &[(&str, &str)] = &[
     ("GetDeskHotel", "`getHotel`, with the features that the menus show"),
     ("GetDay", "the lists of a day in one query; the API has an operation for each"),
     ("GetChartChanges", "keeps an open chart current; a client reads `getTapeChart` and the events"),
+    ("ListPricedPeriods", "sums up the `own_prices` of `getHotelCalendar`"),
     ("GetChartRows", "some rows of `getTapeChart`"),
     ("GetReservations", "`getReservation` for all rows of a page"),
     ("ListHotelFindings", "`listFindings`, for one hotel"),

@@ -10,7 +10,7 @@ use domain::{
 use group::{Outgoing, View};
 
 use super::ari_watch;
-use super::chunk::{Chunk, place};
+use super::chunk::{Chunk, night_at, place};
 use crate::Turn;
 use crate::inventory::trees::CALENDAR;
 
@@ -112,6 +112,13 @@ impl Calendar {
             chunk.price(plan, index)
         };
         Rates { room_type, currency, calendar }
+    }
+
+    /// The prices that its rows set for a rate plan, by night.
+    pub fn prices(&self, plan: RatePlanId) -> impl Iterator<Item = (Date, i64)> {
+        self.chunks.iter().zip(self.first..).flat_map(move |((chunk, _), number)| {
+            chunk.prices(plan).iter().map(move |&(index, price)| (night_at(number, index), price))
+        })
     }
 
     /// A night in the form that search uses.

@@ -2,7 +2,7 @@
 
 use contracts::reservations::{
     CALENDAR_CHANGES_KEPT, CalendarNight, GetCalendar, GetCalendarVersion, ListCalendarChanges,
-    RecordedChange, Refusal,
+    ListPricedPeriods, Nights, PricedPeriod, RecordedChange, Refusal,
 };
 use group::View;
 
@@ -24,6 +24,36 @@ fn get_calendar(view: &View<'_>, request: &GetCalendar) -> Result<Vec<CalendarNi
         (night, calendar.night(night), prices.collect())
     };
     Ok(nights.each().map(priced).collect())
+}
+
+#[group::handler]
+fn list_priced_periods(view: &View<'_>, request: &ListPricedPeriods) -> Result<Vec<PricedPeriod>, Refusal> {
+    let nights = request.nights;
+    check_bounds(nights)?;
+    let hotel = view.get(&HOTELS, &request.hotel).ok_or(Refusal::NoSuchHotel)?.hotel;
+    let mut periods: Vec<PricedPeriod> = Vec::new();
+    for room_type in hotel.room_types.iter().filter(|one| request.room_types.contains(&one.id)) {
+        let calendar = Calendar::in_view(view, room_type.id, nights.from, nights.to);
+        for plan in room_type.rate_plans.iter().map(|plan| plan.id) {
+            for (night, price) in calendar.prices(plan).filter(|(night, _)| nights.contains(*night)) {
+                match periods
+                    .last_mut()
+                    .filter(|last| last.plan == plan && last.nights.to.plus_days(1) == night)
+                {
+                    Some(last) => {
+                        last.nights.to = night;
+                        last.lowest = last.lowest.min(price);
+                        last.highest = last.highest.max(price);
+                    }
+                    None => {
+                        let nights = Nights { from: night, to: night };
+                        periods.push(PricedPeriod { plan, nights, lowest: price, highest: price });
+                    }
+                }
+            }
+        }
+    }
+    Ok(periods)
 }
 
 #[group::handler]

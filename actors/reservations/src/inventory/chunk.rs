@@ -81,7 +81,11 @@ impl Chunk {
 
     /// The price that overrides the seasonal price, if there is one.
     pub fn price(&self, plan: RatePlanId, night: u8) -> Option<i64> {
-        self.prices.iter().find(|(id, _)| *id == plan).and_then(|(_, prices)| find(prices, night))
+        find(self.prices(plan), night)
+    }
+
+    pub fn prices(&self, plan: RatePlanId) -> &[(u8, i64)] {
+        self.prices.iter().find(|(id, _)| *id == plan).map_or(&[], |(_, prices)| prices)
     }
 
     pub fn set_price(&mut self, plan: RatePlanId, night: u8, price: Option<i64>) {

@@ -516,6 +516,7 @@ protocol::contract! {
         ListReservationsByAddress,
         GetReservationByAddress,
         TryOtherDates,
+        ListPricedPeriods,
     }
 
     /// The replies to queries.
@@ -611,5 +612,6 @@ protocol::contract! {
         FolioLine(ListedLine),
         DoorAccess(Vec<StayProgress>),
         TriedStays(Vec<TriedStay>),
+        PricedPeriods(Vec<PricedPeriod>),
     }
 }

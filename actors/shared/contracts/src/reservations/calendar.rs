@@ -168,5 +168,24 @@ pub struct GetCalendar {
     pub nights: Nights,
 }
 
+/// Reads the prices that the calendar sets in some room types, summed up by periods.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Request)]
+#[request(reply = Vec<PricedPeriod>, at = self.hotel, access = crate::any_of!(RATES_READ))]
+pub struct ListPricedPeriods {
+    pub hotel: HotelId,
+    pub room_types: Vec<RoomTypeId>,
+    pub nights: Nights,
+}
+
+/// Consecutive nights on which the calendar sets the price of a rate plan.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PricedPeriod {
+    pub plan: RatePlanId,
+    pub nights: Nights,
+    /// In minor units.
+    pub lowest: i64,
+    pub highest: i64,
+}
+
 /// A night of the calendar: its inventory and restrictions, and the price of each rate plan in minor units.
 pub type CalendarNight = (Date, Night, Vec<(RatePlanId, i64)>);

@@ -1,7 +1,8 @@
 //! The rate plans, each with the nights on which a price in the calendar overrides its own.
 
 use contracts::reservations::{
-    CALENDAR_NIGHTS_MAX, CalendarChange, CalendarEdit, GetCalendar, NightSet, Nights, SetCalendar,
+    CALENDAR_NIGHTS_MAX, CalendarChange, CalendarEdit, ListPricedPeriods, NightSet, Nights, PricedPeriod,
+    SetCalendar,
 };
 use contracts::scope;
 use domain::{Date, Days, RatePlanId, RoomTypeId};
@@ -51,12 +52,6 @@ struct OverriddenPeriod {
 
 /// A rate plan's ids in its room types.
 type Plans = [(RoomTypeId, RatePlanId)];
-
-struct CalendarPrice {
-    plan: RatePlanId,
-    night: Date,
-    amount: i64,
-}
 
 pub(super) async fn list(Settings { mut context, desk, .. }: Settings) -> Result<Response, PageError> {
     let locale = context.locale;
@@ -122,31 +117,25 @@ async fn calendar_prices(
     context: &PageContext,
     desk: &Desk,
     plans: &Plans,
-) -> Result<Vec<CalendarPrice>, PageError> {
+) -> Result<Vec<PricedPeriod>, PageError> {
     let nights = Nights { from: desk.today, to: desk.today.plus_days(CALENDAR_NIGHTS_MAX - 1) };
     let room_types: std::collections::BTreeSet<_> = plans.iter().map(|(room_type, _)| *room_type).collect();
-    let mut prices = Vec::new();
-    for room_type in room_types {
-        let request = GetCalendar { hotel: desk.hotel.id, room_type, nights };
-        for (night, set, _) in context.client().call(&desk.call, request).await? {
-            prices.extend(set.prices.into_iter().map(|(plan, amount)| CalendarPrice { plan, night, amount }));
-        }
-    }
-    Ok(prices)
+    let request = ListPricedPeriods { hotel: desk.hotel.id, room_types: Vec::from_iter(room_types), nights };
+    Ok(context.client().call(&desk.call, request).await?)
 }
 
-fn overrides(locale: Locale, desk: &Desk, plans: &Plans, prices: &[CalendarPrice]) -> Option<Overrides> {
+fn overrides(locale: Locale, desk: &Desk, plans: &Plans, prices: &[PricedPeriod]) -> Option<Overrides> {
     let own: Vec<_> =
         prices.iter().filter(|price| plans.iter().any(|(_, plan)| *plan == price.plan)).collect();
-    let all: NightSet = own.iter().map(|price| price.night).collect();
+    let all: NightSet = own.iter().map(|price| price.nights).collect();
     let span = all.span()?;
     let range = |from: String, to: String| if from == to { from } else { format!("{from} – {to}") };
     let dates = |nights: Nights| range(format::day(locale, nights.from), format::day(locale, nights.to));
     let money = |amount| format::amount(locale, amount, desk.hotel.currency);
     let period = |&nights: &Nights| {
         let of_type = |&(room_type, plan): &(RoomTypeId, RatePlanId)| {
-            let set = own.iter().filter(|price| price.plan == plan && nights.contains(price.night));
-            let amounts = set.map(|price| price.amount);
+            let set = own.iter().filter(|price| price.plan == plan && nights.contains(price.nights.from));
+            let amounts = set.flat_map(|price| [price.lowest, price.highest]);
             let prices = range(money(amounts.clone().min()?), money(amounts.max()?));
             Some((desk.room_type_name(room_type).to_owned(), prices))
         };
