@@ -11,7 +11,7 @@ use input::{Faults, Input, Text};
 use poem_openapi::OpenApi;
 use poem_openapi::param::Path;
 
-use crate::reservation::folio::{Folio, FolioLine};
+use crate::reservation::folio::FolioLine;
 use crate::{Shared, Tag};
 
 pub(crate) struct Api(pub Shared);
@@ -244,6 +244,7 @@ pub(super) fn problem_at(pointer: &str, refusal: Refusal) -> Problem {
 /// The line as the folio shows it, with the version of the reservation.
 pub(super) fn created(PostedLine { reservation, number }: PostedLine) -> Created<FolioLine> {
     let location = format!("/v1/reservations/{}/folio/lines/{number}", reservation.id);
-    let WithETag { etag, value: mut folio } = Folio::with_etag(reservation);
-    Created { location, etag, value: folio.lines.swap_remove(number as usize - 1) }
+    let line = FolioLine::of(&reservation, number, true);
+    let WithETag { etag, value } = WithETag::new(reservation.version.into(), line);
+    Created { location, etag, value }
 }

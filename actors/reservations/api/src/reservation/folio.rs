@@ -134,15 +134,6 @@ impl Folio {
     pub(crate) fn new(reservation: &Reservation, is_staff: bool) -> Self {
         let shows = |payer: reservations::Payer| is_staff || payer.stay().is_none();
         let balance = Balance::new(reservation.folio.balance(), reservation.currency);
-        let line = |(number, line): (u32, &reservations::FolioLine)| {
-            let invoice_id = reservation.invoice_of_line(number);
-            let shown = FolioLine::new(reservation.id, number, line.clone(), invoice_id);
-            if is_staff {
-                FolioLine { reason: line.reason.clone(), ..shown }
-            } else {
-                FolioLine { write_off_kind: None, ..shown }
-            }
-        };
         let payer = |(payer, sum): (reservations::Payer, i64)| FolioPayer {
             payer: Payer::shown(reservation.id, payer),
             balance: Balance::new(sum, reservation.currency),
@@ -152,7 +143,7 @@ impl Folio {
         let lines = (1_u32..).zip(&reservation.folio.lines).filter(|(_, own)| shows(own.payer));
         let payers = reservation.folio.balances().into_iter().filter(|(own, _)| shows(*own));
         Self {
-            lines: lines.map(line).collect(),
+            lines: lines.map(|(number, _)| FolioLine::of(reservation, number, is_staff)).collect(),
             balance,
             due_on_account: Balance::new(on_account, reservation.currency),
             payers: payers.map(payer).collect(),
@@ -165,6 +156,17 @@ impl Folio {
 }
 
 impl FolioLine {
+    /// The line with a number that the folio has.
+    pub(crate) fn of(reservation: &Reservation, number: u32, is_staff: bool) -> Self {
+        let line = &reservation.folio.lines[number as usize - 1];
+        let shown = Self::new(reservation.id, number, line.clone(), reservation.invoice_of_line(number));
+        if is_staff {
+            Self { reason: line.reason.clone(), ..shown }
+        } else {
+            Self { write_off_kind: None, ..shown }
+        }
+    }
+
     fn new(
         reservation: ReservationId,
         number: u32,
