@@ -65,6 +65,7 @@ mod invoice_issue;
 mod invoices;
 mod issued;
 mod keys;
+mod large_hotel;
 mod links;
 mod long_lists;
 mod lost_bookings;
