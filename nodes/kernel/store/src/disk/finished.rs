@@ -1,7 +1,7 @@
 //! The finished rows of a state, in a fjall database.
 
 use std::fs::File;
-use std::ops::Bound;
+use std::ops::Bound::Included;
 use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
 
@@ -9,6 +9,7 @@ use fjall::config::{BlockSizePolicy, CompressionPolicy, PartitioningPolicy, Pinn
 use fjall::{CompressionType, Keyspace, KeyspaceCreateOptions, OwnedWriteBatch, PersistMode};
 
 use super::database::{DIRTY_FILE, mark_dirty};
+use super::prefixes::{KeyRange, Prefixes};
 use super::tally::Tally;
 use crate::batch::KEY_BYTES_MAX;
 use crate::fault::Fault;
@@ -36,6 +37,7 @@ pub(super) struct LastFlush {
 #[debug("Finished({})", self.path.display())]
 pub(super) struct Finished {
     rows: Keyspace,
+    prefixes: Prefixes,
     db: fjall::Database,
     path: PathBuf,
 }
@@ -100,15 +102,23 @@ impl Finished {
         };
         let builder = fjall::Database::builder(path).cache_size(CACHE_BYTES).max_journaling_size(64 << 20);
         let db = builder.worker_threads(1).open()?;
-        Ok(Self { rows: db.keyspace("rows", options)?, db, path: path.to_owned() })
+        Ok(Self { rows: db.keyspace("rows", options)?, prefixes: Prefixes::new(), db, path: path.to_owned() })
+    }
+
+    fn may_have(&self, range: KeyRange<'_>) -> bool {
+        self.prefixes.may_have(range, |tree| self.rows.range::<&[u8], _>(tree).next().is_some())
     }
 
     pub fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, Fault> {
+        if !self.may_have((Included(key), Included(key))) {
+            return Ok(None);
+        }
         Ok(self.rows.get(key).map_err(|error| fault(&self.path, &error))?.map(|value| value.to_vec()))
     }
 
-    pub fn range(&self, range: (Bound<&[u8]>, Bound<&[u8]>), reverse: bool) -> impl Iterator<Item = Found> {
-        directed(self.rows.range::<&[u8], _>(range), reverse).filter_map(|row| match row.into_inner() {
+    pub fn range(&self, range: KeyRange<'_>, reverse: bool) -> impl Iterator<Item = Found> {
+        let rows = self.may_have(range).then(|| directed(self.rows.range::<&[u8], _>(range), reverse));
+        rows.into_iter().flatten().filter_map(|row| match row.into_inner() {
             Ok((key, value)) => (*key != LAST_FLUSH).then(|| Ok((key.to_vec(), Some(value.to_vec())))),
             Err(error) => Some(Err(fault(&self.path, &error))),
         })
@@ -117,7 +127,9 @@ impl Finished {
     /// Sets and removes rows as part of a flush, atomically, and syncs them.
     pub fn write(&self, flush: LastFlush, changes: Vec<(&[u8], Option<&[u8]>)>) -> Result<(), Fault> {
         let mut batch = OwnedWriteBatch::with_capacity(self.db.clone(), changes.len() + 1);
+        self.prefixes.add(&LAST_FLUSH);
         for (key, value) in changes {
+            self.prefixes.add(key);
             match value {
                 Some(value) => batch.insert(&self.rows, key, value),
                 None => batch.remove(&self.rows, key),

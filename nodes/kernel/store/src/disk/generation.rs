@@ -3,7 +3,7 @@
 //! A snapshot and a vacuum fill a new generation beside the current one. Generation 0 has the directories `tree` and `finished`,
 //! and a later one `tree.N` and `finished.N`. The latter exists from the first finished row on.
 
-use std::ops::Bound;
+use std::ops::Bound::Included;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Mutex, OnceLock};
@@ -11,6 +11,7 @@ use std::sync::{Mutex, OnceLock};
 use super::database::Database;
 use super::finished::{Finished, LastFlush};
 use super::large::{Rows, Stored, decode, stored_checksum};
+use super::prefixes::{KeyRange, Prefixes};
 use super::tally::{Tally, Verified, checksum};
 use super::{IsFinished, lock};
 use crate::fault::Fault;
@@ -34,6 +35,7 @@ pub(super) struct Generation {
     is_finished: IsFinished,
     finished: OnceLock<Finished>,
     live: Rows,
+    live_prefixes: Prefixes,
     flushed_size: AtomicU64,
     pub verified: Mutex<Verified>,
     /// Last, so that it is dropped after its trees.
@@ -74,6 +76,7 @@ impl Generation {
             is_finished,
             finished,
             live,
+            live_prefixes: Prefixes::new(),
             flushed_size: AtomicU64::default(),
             verified: Mutex::default(),
             database,
@@ -155,6 +158,7 @@ impl Generation {
             }
             self.record(flushes)?;
             for (key, value) in for_live {
+                self.live_prefixes.add(key);
                 self.live.set(&self.database, key, value, repeated)?;
             }
         }
@@ -201,7 +205,7 @@ impl Generation {
 
     /// The value of a row. The caller ensures that no flush writes this row meanwhile.
     pub fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, Fault> {
-        match self.database.run(|_| self.live.rows.get(key))? {
+        match self.get_live(key)? {
             Some(stored) => self.value_of(key, &stored).map(Some),
             None => self.get_finished(key),
         }
@@ -211,11 +215,13 @@ impl Generation {
     /// may be left out: a flush may be writing them.
     pub fn range<'a>(
         &'a self,
-        range: (Bound<&'a [u8]>, Bound<&'a [u8]>),
+        range: KeyRange<'a>,
         reverse: bool,
         is_skipped: impl Fn(&[u8]) -> bool + 'a,
     ) -> impl Iterator<Item = Found> {
-        let mut rows = directed(self.live.rows.range::<&[u8], _>(range), reverse);
+        let rows =
+            self.may_be_live(range).then(|| directed(self.live.rows.range::<&[u8], _>(range), reverse));
+        let mut rows = rows.into_iter().flatten();
         let live = std::iter::from_fn(move || self.database.run(|_| rows.next().transpose()).transpose())
             .map(move |row| {
                 let (key, stored) = row?;
@@ -237,8 +243,22 @@ impl Generation {
         self.flushed_size.load(Ordering::Relaxed)
     }
 
+    fn may_be_live(&self, range: KeyRange<'_>) -> bool {
+        self.live_prefixes.may_have(range, |tree| {
+            let first = self.database.run(|_| self.live.rows.range::<&[u8], _>(tree).next().transpose());
+            !matches!(first, Ok(None))
+        })
+    }
+
+    fn get_live(&self, key: &[u8]) -> Result<Option<sled::IVec>, Fault> {
+        if !self.may_be_live((Included(key), Included(key))) {
+            return self.database.health().map(|()| None);
+        }
+        self.database.run(|_| self.live.rows.get(key))
+    }
+
     fn live_checksum(&self, key: &[u8]) -> Result<Option<u32>, Fault> {
-        Ok(self.database.run(|_| self.live.rows.get(key))?.map(|stored| stored_checksum(&stored)))
+        Ok(self.get_live(key)?.map(|stored| stored_checksum(&stored)))
     }
 
     fn finished_checksum(&self, key: &[u8]) -> Result<Option<u32>, Fault> {

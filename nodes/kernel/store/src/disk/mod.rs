@@ -9,6 +9,7 @@ mod generation;
 mod journal;
 mod large;
 mod overlay;
+mod prefixes;
 mod readers;
 mod replace;
 mod tally;
