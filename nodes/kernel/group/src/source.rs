@@ -1,12 +1,23 @@
 //! The state as views and turns read it, and the count of the rows that they fetch.
 
+use std::cell::RefCell;
+use std::collections::HashMap;
 use std::ops::Bound;
 use std::sync::OnceLock;
 
 use metrics::Counter;
 use store::{Fault, Row, State};
 
-use crate::keyspace::{FIRST_PREFIX, Key, Keyspace, Value};
+use crate::keyspace::{FIRST_PREFIX, Key, Keyspace, RowKey, Value};
+
+/// Limits of [`FetchedRows`]: their number, and the bytes of each value.
+const FETCHED_ROWS_MAX: usize = 1024;
+const FETCHED_BYTES_MAX: usize = 1024;
+
+/// Small stored rows that the turns of one batch have fetched, such as the settings, which each of them reads several times. The state
+/// does not change during a batch.
+#[derive(Default)]
+pub(crate) struct FetchedRows(RefCell<HashMap<RowKey, Option<Vec<u8>>>>);
 
 /// The series of `auberge_rows_read_total` for a service's trees, by prefix.
 pub(crate) struct RowsRead {
@@ -50,6 +61,20 @@ impl<'a> Source<'a> {
     pub fn get(self, key: &[u8]) -> Option<Vec<u8>> {
         self.count(1);
         sound(self.state.get(key))
+    }
+
+    /// As [`Source::get`], but asks the store only for a row that is not among the `fetched` ones.
+    pub fn get_once(self, key: &[u8], fetched: &FetchedRows) -> Option<Vec<u8>> {
+        let mut fetched = fetched.0.borrow_mut();
+        if let Some(known) = fetched.get(key) {
+            self.count(1);
+            return known.clone();
+        }
+        let value = self.get(key);
+        if fetched.len() < FETCHED_ROWS_MAX && value.as_ref().map_or(0, Vec::len) <= FETCHED_BYTES_MAX {
+            fetched.insert(key.to_vec(), value.clone());
+        }
+        value
     }
 
     /// At most `limit` rows from `from` up to, but without, `to`.

@@ -10,7 +10,7 @@ use crate::catalog::Catalog;
 use crate::engine::{TIME_ZONES, TimeZoneCache, VACUUM};
 use crate::keyspace::{Key, Keyspace, Value};
 use crate::service::Service;
-use crate::source::RowsRead;
+use crate::source::{FetchedRows, RowsRead};
 use crate::tree::Tree;
 use crate::turn_rows::{Overlay, TurnRows};
 
@@ -100,6 +100,7 @@ pub(crate) struct TurnContext<'a> {
     pub generation: u32,
     pub series: u32,
     pub time_zones: Option<&'a TimeZoneCache>,
+    pub fetched: &'a FetchedRows,
     pub rows_read: Option<&'a RowsRead>,
     /// `None` if the turn only reads.
     pub catalog: Option<&'a Catalog>,
@@ -118,7 +119,7 @@ impl<'a, S: Service> Turn<'a, S> {
     /// `earlier`: the writes of earlier turns of the same batch, which are not in `state` yet.
     pub(crate) fn new(state: &'a dyn State, earlier: &'a Overlay, context: TurnContext<'a>) -> Self {
         Self {
-            rows: TurnRows::new(state, earlier, context.rows_read, context.catalog),
+            rows: TurnRows::new(state, earlier, context.fetched, context.rows_read, context.catalog),
             notes: Vec::new(),
             output: TurnOutput::default(),
             context,

@@ -11,7 +11,7 @@ use crate::catalog::Catalog;
 use crate::index::{AnyIndex, DecodedRow, TypedRow, amount};
 use crate::keyspace::{Key, Keyspace, RowKey, Value};
 use crate::scan::Rows;
-use crate::source::{RowsRead, Source, sound};
+use crate::source::{FetchedRows, RowsRead, Source, sound};
 
 /// Written keys and their new values; `None` removes the key.
 pub(crate) type Overlay = BTreeMap<Vec<u8>, Option<Vec<u8>>>;
@@ -23,6 +23,7 @@ type Keep<'a> = &'a mut dyn FnMut(&[u8], &[u8]) -> usize;
 pub(crate) struct TurnRows<'a> {
     state: &'a dyn State,
     earlier: &'a Overlay,
+    fetched: &'a FetchedRows,
     pub writes: Overlay,
     rows_read: Option<&'a RowsRead>,
     /// `None` for readers.
@@ -34,10 +35,11 @@ impl<'a> TurnRows<'a> {
     pub fn new(
         state: &'a dyn State,
         earlier: &'a Overlay,
+        fetched: &'a FetchedRows,
         rows_read: Option<&'a RowsRead>,
         catalog: Option<&'a Catalog>,
     ) -> Self {
-        Self { state, earlier, writes: Overlay::new(), rows_read, catalog }
+        Self { state, earlier, fetched, writes: Overlay::new(), rows_read, catalog }
     }
 
     /// Sets or removes a row.
@@ -186,7 +188,7 @@ impl<'a> TurnRows<'a> {
     fn bytes(&self, source: Source<'_>, key: &[u8]) -> Option<Vec<u8>> {
         match self.writes.get(key).or_else(|| self.earlier.get(key)) {
             Some(written) => written.clone(),
-            None => source.get(key),
+            None => source.get_once(key, self.fetched),
         }
     }
 

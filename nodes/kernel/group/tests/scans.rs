@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 use std::sync::{Arc, Mutex, mpsc};
 use std::time::Duration;
 
-use group::engine::{CommandHead, Engine, Entry, Halt, LogEntry, Stamp};
+use group::engine::{CommandHead, Engine, Entry, EntryResult, Halt, LogEntry, Stamp};
 use group::testing::{Adder, AdderQuery, Zero};
 use group::{Scan, Service, Tree, Turn, View};
 use protocol::{Principal, Timestamp, codec};
@@ -14,7 +14,7 @@ use store::{Batch, Fault, Memory, Pin, Row, State};
 /// The numbers below 1,000, by their tens and their last digit.
 const NUMBERS: Tree<(u16, u16), u64> = Tree::new(255, "numbers");
 
-/// A command removes so many of the first numbers, and a query adds up the rest.
+/// A command removes so many of the first numbers, and replies with the last if that was there. A query adds up the rest.
 struct Numbers;
 
 impl Service for Numbers {
@@ -24,10 +24,11 @@ impl Service for Numbers {
     type Note = ();
 
     fn apply(&self, turn: &mut Turn<'_, Self>, count: u64) -> Result<u64, Zero> {
+        let last = turn.get(&NUMBERS, &(99, 9));
         for (key, _) in turn.first(&NUMBERS, count as usize) {
             turn.remove(&NUMBERS, &key);
         }
-        Ok(count)
+        last.ok_or(Zero)
     }
 
     fn fire(&self, _: &mut Turn<'_, Self>, (): ()) {}
@@ -42,6 +43,7 @@ struct Observed {
     rows: Memory,
     fetched: AtomicUsize,
     scans: AtomicUsize,
+    gets: AtomicUsize,
     during_next_scan: Mutex<Option<Box<dyn FnOnce() + Send>>>,
 }
 
@@ -61,6 +63,7 @@ impl Observed {
 
 impl State for Observed {
     fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, Fault> {
+        self.gets.fetch_add(NUMBERS.contains(key).into(), Relaxed);
         self.rows.get(key)
     }
     fn scan(
@@ -159,6 +162,19 @@ fn a_turn_passes_the_rows_that_its_batch_has_removed_in_chunks() {
     let scans = state.scans.load(Relaxed);
     assert!(scans < 30, "{scans} scans of the store");
     assert_eq!(total(&engine).unwrap(), (901..1000).sum::<u64>());
+}
+
+#[test]
+fn the_turns_of_a_batch_fetch_a_row_once_and_see_its_changes() {
+    let (state, engine) = open();
+    let payloads = [removal(1), removal(999), removal(2)];
+    let entries: Vec<_> =
+        (1..).zip(&payloads).map(|(index, payload)| LogEntry { index, payload, awaited: true }).collect();
+    let results = engine.apply(&entries, Vec::new()).unwrap();
+    let found: Vec<_> =
+        results.iter().map(|result| matches!(result, Some(EntryResult::Reply(999)))).collect();
+    assert_eq!(found, [true, true, false]);
+    assert_eq!(state.gets.load(Relaxed), 1);
 }
 
 #[test]

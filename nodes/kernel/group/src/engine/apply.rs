@@ -302,13 +302,13 @@ impl<S: Service> Engine<S> {
 
 impl EngineCore {
     /// The context of a turn on top of `batch`.
-    pub(super) fn context(
-        &self,
-        batch: &PendingBatch,
+    pub(super) fn context<'a>(
+        &'a self,
+        batch: &'a PendingBatch,
         caller: Principal,
         now: Timestamp,
         entropy: u128,
-    ) -> TurnContext<'_> {
+    ) -> TurnContext<'a> {
         let generation = batch.meta.generation;
         TurnContext {
             caller,
@@ -317,6 +317,7 @@ impl EngineCore {
             generation,
             series: batch.meta.series,
             time_zones: Some(&self.time_zones),
+            fetched: &batch.fetched,
             rows_read: Some(&self.rows_read),
             catalog: Some(&self.facts.catalog),
         }

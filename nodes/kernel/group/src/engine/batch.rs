@@ -7,6 +7,7 @@ use super::rows::{BUCKETS, Meta, OPEN_BUCKET, OUTBOX, PARKED, ParkReason, REPLIE
 use super::skip::Turns;
 use super::{Committed, Digest, Entry};
 use crate::service::Service;
+use crate::source::FetchedRows;
 use crate::turn::{Outgoing, Turn, TurnContext, TurnOutput};
 use crate::turn_rows::{Overlay, TurnRows};
 
@@ -23,6 +24,7 @@ pub(super) struct LastChange {
 /// The effects of the entries applied so far, before the batch is committed.
 pub(super) struct PendingBatch {
     pub overlay: Overlay,
+    pub fetched: FetchedRows,
     pub meta: Meta,
     pub committed: Committed,
     /// The id of the awaited command that is being applied.
@@ -39,6 +41,7 @@ impl PendingBatch {
     pub fn new(meta: Meta, last_change: Option<LastChange>) -> Self {
         Self {
             overlay: Overlay::new(),
+            fetched: FetchedRows::default(),
             meta,
             committed: Committed::default(),
             cause: None,
@@ -204,7 +207,7 @@ impl PendingBatch {
 
     /// Reads the state including what earlier entries of the batch have written.
     pub fn reader<'a>(&'a self, state: &'a dyn State) -> TurnRows<'a> {
-        TurnRows::new(state, &self.overlay, None, None)
+        TurnRows::new(state, &self.overlay, &self.fetched, None, None)
     }
 
     /// As [`Self::reader`], for a service's code.
@@ -216,6 +219,7 @@ impl PendingBatch {
             generation: self.meta.generation,
             series: self.meta.series,
             time_zones: None,
+            fetched: &self.fetched,
             rows_read: None,
             catalog: None,
         };

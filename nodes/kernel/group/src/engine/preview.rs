@@ -6,6 +6,7 @@ use protocol::{Contract, Principal};
 
 use super::apply::is_overflow;
 use super::{Dropped, Engine, Halt, META, Stamp, guarded};
+use crate::source::FetchedRows;
 use crate::turn::TurnContext;
 use crate::turn_rows::Overlay;
 use crate::{Command, Failure, Preview, Refusal, Reply, Service, StoreLimit, Turn, View};
@@ -31,6 +32,7 @@ impl<S: Service> Engine<S> {
         let (state, now) = self.pin(stamp.now)?;
         let result = guarded(0, || {
             let meta = View::new(&state, now).get(&META, &0).unwrap_or_default();
+            let fetched = FetchedRows::default();
             let context = TurnContext {
                 caller: caller.clone(),
                 now,
@@ -39,6 +41,7 @@ impl<S: Service> Engine<S> {
                 series: meta.series,
                 // This state can be older than that of the turns, whose cache must not get its zones.
                 time_zones: None,
+                fetched: &fetched,
                 rows_read: Some(&self.rows_read),
                 catalog: Some(&self.facts.catalog),
             };
