@@ -24,6 +24,8 @@ use crate::spawn;
 const DELIVERY_BYTES_MAX: usize = 1 << 20;
 /// See [`interval`].
 const INTERVAL_PER_SHARD: Duration = Duration::from_millis(8);
+const INTERVAL_PER_ROW: Duration = Duration::from_millis(4);
+const BUSY_INTERVAL_MAX: Duration = Duration::from_millis(50);
 const INTERVAL_MAX: Duration = Duration::from_millis(250);
 /// Delivered rows stay in the outbox this long, so that one entry removes those of many deliveries.
 const REMOVAL_DELAY: Duration = Duration::from_millis(250);
@@ -98,13 +100,15 @@ pub(super) async fn deliver(
 }
 
 /// The shortest time from this delivery of `rows` rows to the next. A group to which all shards of a service deliver gets batches, so
-/// that its work depends on the rows and not on the number of shards.
+/// that its work depends on the rows and not on the number of shards. A busy stream waits longer still: an entry costs as much as
+/// many of its rows, above all in a cluster.
 fn interval(context: &OutboxContext, to: &StreamName, rows: usize) -> Duration {
     let shards = |service| context.client.shards_of(service).unwrap_or(1);
     if shards(&to.service) > 1 || rows >= context.limits.delivery_rows_max {
         return Duration::ZERO;
     }
-    (INTERVAL_PER_SHARD * shards(context.core.service).into()).min(INTERVAL_MAX)
+    let busy = (INTERVAL_PER_ROW * rows as u32).min(BUSY_INTERVAL_MAX);
+    (INTERVAL_PER_SHARD * shards(context.core.service).into()).clamp(busy, INTERVAL_MAX)
 }
 
 /// How long the first row of an idle stream waits for others, so that the events of one checkout share a delivery. This is the part
