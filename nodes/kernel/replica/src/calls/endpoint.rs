@@ -377,7 +377,7 @@ impl<S: Service> GroupHandle<S::Contract> for TypedEndpoint<S> {
         };
         Box::pin(async move {
             let result = applied.await.inspect(|reply| measured.add_ids(&S::Contract::codecs().reply, reply));
-            measured.end(result, Some("command"))
+            measured.end(result, Some(measure::Kind::Command))
         })
     }
 
@@ -392,7 +392,7 @@ impl<S: Service> GroupHandle<S::Contract> for TypedEndpoint<S> {
             measure::Call::begin(&self.endpoint.series, self.endpoint.service, name, trace.as_ref());
         measured.add_ids(&S::Contract::codecs().query, &query);
         // A long poll takes as long as nothing changes.
-        let kind = S::long_poll(&query).is_none().then_some(measure::QUERY);
+        let kind = S::long_poll(&query).is_none().then_some(measure::Kind::Query);
         let answered = async move {
             let caller = self.authorize(call, S::Contract::query_access(&query))?;
             let open = self.open_replica()?;
@@ -431,7 +431,7 @@ impl<S: Service> GroupHandle<S::Contract> for TypedEndpoint<S> {
                 .await?;
             Ok(preview)
         };
-        Box::pin(async move { measured.end(previewed.await, Some(measure::QUERY)) })
+        Box::pin(async move { measured.end(previewed.await, Some(measure::Kind::Query)) })
     }
 }
 
@@ -465,7 +465,7 @@ impl Inbox for ReplicaEndpoint {
             let entry = Entry::deliver(source, *floor, &rows[..accepted.len()], &caller, stamp);
             match downcast(self.propose(call, &open, entry, None).await?)? {
                 KernelResult::Delivered(results) => {
-                    measure::delivered(self.service, &accepted, &results);
+                    measure::delivered(&self.series, self.service, &accepted, &results);
                     Ok(results)
                 }
                 KernelResult::Reply(())

@@ -16,6 +16,7 @@ use protocol::codec::Codec;
 pub(crate) struct Series {
     successes: RwLock<BTreeMap<&'static str, Counter>>,
     queries: OnceLock<Histogram>,
+    commands: OnceLock<Histogram>,
 }
 
 impl Series {
@@ -29,8 +30,12 @@ impl Series {
     }
 }
 
-/// The kind of calls that are queries.
-pub(super) const QUERY: &str = "query";
+/// The label under which the duration of a call is recorded.
+#[derive(Clone, Copy)]
+pub(super) enum Kind {
+    Query,
+    Command,
+}
 
 /// A call in progress.
 pub(super) struct Call<'a> {
@@ -61,11 +66,7 @@ impl<'a> Call<'a> {
     }
 
     /// Records the result, and the duration under `kind`.
-    pub fn end<T, R>(
-        self,
-        result: Result<T, Failure<R>>,
-        kind: Option<&'static str>,
-    ) -> Result<T, Failure<R>> {
+    pub fn end<T, R>(self, result: Result<T, Failure<R>>, kind: Option<Kind>) -> Result<T, Failure<R>> {
         let name = name_of(&result);
         match result {
             Ok(_) => self.series.count_success(self.service, self.request),
@@ -76,22 +77,30 @@ impl<'a> Call<'a> {
             let request = format!("{}.{}", self.service, self.request);
             span.end(request, matches!(name, "overloaded" | "unavailable"), attributes);
         }
-        let took = || self.begun.elapsed().as_secs_f64();
+        let (series, kind) = match kind {
+            Some(Kind::Query) => (&self.series.queries, "query"),
+            Some(Kind::Command) => (&self.series.commands, "command"),
+            None => return result,
+        };
         let durations =
-            |kind| metrics::histogram!("auberge_call_seconds", "service" => self.service, "kind" => kind);
-        match kind {
-            Some(QUERY) => self.series.queries.get_or_init(|| durations(QUERY)).record(took()),
-            Some(kind) => durations(kind).record(took()),
-            None => {}
-        }
+            || metrics::histogram!("auberge_call_seconds", "service" => self.service, "kind" => kind);
+        series.get_or_init(durations).record(self.begun.elapsed().as_secs_f64());
         result
     }
 }
 
 /// Records the commands of a delivery by another service. `results` has the reason of each that was refused.
-pub(super) fn delivered(service: &'static str, requests: &[&'static str], results: &[Option<String>]) {
+pub(super) fn delivered(
+    series: &Series,
+    service: &'static str,
+    requests: &[&'static str],
+    results: &[Option<String>],
+) {
     for (request, refused) in requests.iter().zip(results) {
-        count(service, request, if refused.is_some() { "refused" } else { "ok" });
+        match refused {
+            Some(_) => count(service, request, "refused"),
+            None => series.count_success(service, request),
+        }
     }
 }
 
