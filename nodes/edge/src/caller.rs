@@ -127,7 +127,7 @@ impl Caller {
     }
 
     /// The principal that the token names, unverified. Use it only to choose a call that verifies the same token.
-    pub fn unverified_principal(&self) -> Option<protocol::Principal> {
+    pub fn unverified_principal(&self) -> Option<Arc<protocol::Principal>> {
         self.token.as_deref().and_then(token::unverified_principal)
     }
 

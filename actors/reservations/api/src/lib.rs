@@ -244,7 +244,7 @@ impl Shared {
         let caller = call.token.as_deref().filter(|_| is_linked).and_then(token::unverified_principal);
         let response = |mut reservation: Reservation| {
             // The id would tell a booker whether an address is that of an earlier guest.
-            let is_staff = is_staff(caller.as_ref(), reservation.hotel);
+            let is_staff = is_staff(caller.as_deref(), reservation.hotel);
             if !is_staff {
                 reservation.detach_guests();
             }

@@ -3,6 +3,8 @@
 pub(super) mod links;
 pub(super) mod period;
 
+use std::sync::Arc;
+
 use contracts::reservations::{
     DeskHotel, FeaturesInUse, GetDeskHotel, GetRooms, ListRooms, ManagedHotel, Reservation, Room,
     RoomSelection, RoomStatus,
@@ -277,6 +279,6 @@ struct DeskFrame<'a> {
 }
 
 /// The user of a call, to choose what a page shows. `auth` has issued the token to this process, and the services verify it.
-pub(super) fn principal(call: &Call) -> Option<protocol::Principal> {
+pub(super) fn principal(call: &Call) -> Option<Arc<protocol::Principal>> {
     token::unverified_principal(call.token.as_deref()?)
 }

@@ -1,13 +1,15 @@
 //! Signing keys and public keys.
 
 use std::collections::BTreeMap;
+use std::sync::{Arc, LazyLock};
 
 use pasetors::footer::Footer;
 use pasetors::keys::{AsymmetricKeyPair, AsymmetricPublicKey, AsymmetricSecretKey, Generate};
 use pasetors::paserk::{FormatAsPaserk, Id};
 use pasetors::token::{Public, UntrustedToken};
 use pasetors::version4::{PublicToken, V4};
-use protocol::{Timestamp, codec};
+use protocol::{Principal, Timestamp, codec};
+use quick_cache::sync::Cache;
 
 use crate::{AUDIENCE, Claims, LEEWAY_SECS, Rejected, TOKEN_BYTES_MAX};
 
@@ -97,36 +99,38 @@ impl PublicKey {
 /// Identifies the holder of an access token, its subject at its client, as the token says. Nothing is verified and expired tokens
 /// are read, too: for values that are useless without a valid token, such as cursors. `None` if it is no access token.
 pub fn unverified_holder(token: &str) -> Option<u128> {
-    let holder: Holder = payload(token)?;
-    Some(codec::hash128(&[holder.obo.unwrap_or(holder.sub).as_bytes(), holder.client_id.as_bytes()]))
+    let holder = unverified_principal(token)?;
+    Some(codec::hash128(&[holder.effective_subject().as_bytes(), holder.client_id.as_bytes()]))
 }
 
 /// The subject that an access token claims to act for. As with [`unverified_holder`], nothing is verified: use it only to save
 /// work before a call that verifies the same token.
 pub fn unverified_subject(token: &str) -> Option<String> {
-    payload::<Holder>(token).map(|holder| holder.obo.unwrap_or(holder.sub))
+    unverified_principal(token).map(|holder| holder.effective_subject().to_owned())
 }
 
 /// The principal that an access token claims. As with [`unverified_holder`], nothing is verified: use it only to refuse a request
 /// early, or to choose a call that verifies the same token.
-pub fn unverified_principal(token: &str) -> Option<protocol::Principal> {
-    payload::<crate::Claims>(token).map(|claims| claims.principal())
-}
-
-#[derive(serde::Deserialize)]
-struct Holder {
-    sub: String,
-    client_id: String,
-    /// The user for whom a service acts.
-    obo: Option<String>,
-}
-
-fn payload<T: serde::de::DeserializeOwned>(token: &str) -> Option<T> {
+pub fn unverified_principal(token: &str) -> Option<Arc<Principal>> {
+    /// A request asks several times. Anybody can fill this cache, so it is small.
+    static READ: LazyLock<Cache<blake3::Hash, Arc<Principal>>> = LazyLock::new(|| Cache::new(128));
     if token.len() > TOKEN_BYTES_MAX {
         return None;
     }
-    let untrusted = UntrustedToken::<Public, V4>::try_from(token).ok()?;
-    serde_json::from_slice(untrusted.untrusted_payload()).ok()
+    let hash = blake3::hash(token.as_bytes());
+    READ.get(&hash).or_else(|| {
+        let untrusted = UntrustedToken::<Public, V4>::try_from(token).ok()?;
+        let claims: Claims = serde_json::from_slice(untrusted.untrusted_payload()).ok()?;
+        let principal = Arc::new(claims.principal());
+        READ.insert(hash, Arc::clone(&principal));
+        Some(principal)
+    })
+}
+
+/// The footer of an access token.
+#[derive(serde::Deserialize)]
+struct KeyName {
+    kid: String,
 }
 
 /// Trusted keys, by id.
@@ -172,10 +176,10 @@ impl PublicKeys {
             return Err(Rejected::Malformed);
         }
         let untrusted = UntrustedToken::<Public, V4>::try_from(token).map_err(|_| Rejected::Malformed)?;
-        let mut footer = Footer::new();
-        footer.parse_bytes(untrusted.untrusted_footer()).map_err(|_| Rejected::Malformed)?;
-        let id = footer.get_claim("kid").and_then(|id| id.as_str()).ok_or(Rejected::Malformed)?;
-        let key = self.keys.get(id).ok_or(Rejected::UnknownKey)?;
+        // The library's parser of footers compiles a regular expression each time, which takes longer than the signature.
+        let footer: KeyName =
+            serde_json::from_slice(untrusted.untrusted_footer()).map_err(|_| Rejected::Malformed)?;
+        let key = self.keys.get(&footer.kid).ok_or(Rejected::UnknownKey)?;
         let trusted = PublicToken::verify(&key.key, &untrusted, None, Some(PURPOSE))
             .map_err(|_| Rejected::BadSignature)?;
         let claims: Claims = serde_json::from_str(trusted.payload()).map_err(|_| Rejected::Malformed)?;

@@ -32,7 +32,7 @@ impl Api {
             return Err(problem(Refusal::WrongStatus { status: booking.status() }).into());
         }
         // The service has just verified the token.
-        let is_staff = crate::is_staff(caller.unverified_principal().as_ref(), booking.hotel);
+        let is_staff = crate::is_staff(caller.unverified_principal().as_deref(), booking.hotel);
         let wanted = payer.0.unwrap_or_else(|| Payer::Booker.to_string());
         let name = |one: &Payer| match one.stay() {
             Some(stay) => domain::StayId::new(reservation, stay).to_string(),

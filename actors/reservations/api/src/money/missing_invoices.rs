@@ -88,7 +88,7 @@ impl Api {
         let call = caller.call().masked();
         let booking = self.0.call(&call, GetReservation { reservation }).await?;
         // The service has just verified the token.
-        let is_staff = crate::is_staff(caller.unverified_principal().as_ref(), booking.hotel);
+        let is_staff = crate::is_staff(caller.unverified_principal().as_deref(), booking.hotel);
         if !is_staff {
             return Err(crate::problem(reservations::Refusal::NotYourHotel).into());
         }

@@ -171,7 +171,7 @@ impl Api {
     ) -> Result<WithETag<Folio>, ApiError> {
         let reader = caller.unverified_principal().filter(|_| key.0.is_none());
         let reservation = self.find(&caller, reservation, key.0).await?;
-        let is_staff = crate::is_staff(reader.as_ref(), reservation.hotel);
+        let is_staff = crate::is_staff(reader.as_deref(), reservation.hotel);
         Ok(WithETag::new(reservation.version.into(), Folio::new(&reservation, is_staff)))
     }
 
@@ -412,7 +412,9 @@ fn only_hotel(caller: &Caller) -> Result<Option<HotelId>, ApiError> {
             && !token.resources.is_empty()
             && !token.has_scope(scope::RESERVATIONS_WRITE.0)
     };
-    let Some(token) = caller.unverified_principal().filter(is_of_hotels) else { return Ok(None) };
+    let Some(token) = caller.unverified_principal().filter(|token| is_of_hotels(token)) else {
+        return Ok(None);
+    };
     match contracts::hotels_of(&token, scope::RESERVATIONS_READ.0)[..] {
         [hotel] => Ok(Some(hotel)),
         _ => Err(ApiError::invalid(
