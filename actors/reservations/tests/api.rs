@@ -88,7 +88,7 @@ async fn an_offer_becomes_a_reservation() {
         (&json!("Europe/Berlin"), &json!(2), &json!(2))
     );
     let sealed = offer["offer"].as_str().unwrap();
-    assert!(sealed.starts_with("v4.local.") && sealed.len() < 500, "{sealed}");
+    assert!(sealed.starts_with("p1.") && sealed.len() < 350, "{sealed}");
     let ann = user("ann");
     let made = api.post(&ann, "/v1/reservations", booking(&offer)).await;
     assert_eq!(made.status, 201, "{}", made.text);

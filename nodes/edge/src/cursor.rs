@@ -8,11 +8,15 @@ use poem_openapi::types::{ParseError, ParseFromParameter, ParseResult, ToJSON, T
 use protocol::{Timestamp, codec};
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use serde_json::Value;
-use token::Seal;
+use token::{Packed, Seal};
 
 use crate::caller::Caller;
 use crate::error::ApiError;
 use crate::problem::problem_types;
+use crate::write_json::{Member, WriteJson};
+
+/// The id of a list, and a position in it as JSON, which a later version of its type can still read.
+const POSITION: Packed<(u128, String)> = Packed::named("position");
 
 /// A position in a list, opaque to the client: `cursor: Query<Option<edge::Cursor>>`. Read by [`Cursors::decode`].
 #[derive(Clone, PartialEq, Eq, derive_more::Display, derive_more::Debug)]
@@ -112,7 +116,8 @@ pub struct ListCursors<'a> {
 impl ListCursors<'_> {
     /// The cursor of a position.
     pub fn encode(&self, position: &impl Serialize) -> Cursor {
-        Cursor(self.seal.seal(&(self.id, position), None))
+        let position = serde_json::to_string(position).expect("a position that JSON can hold");
+        Cursor(self.seal.pack(&POSITION, &(self.id, position)))
     }
 
     /// The first `limit` of `items`, which were queried with [one more](Limit::with_next). `position` is the position right after an item.
@@ -139,8 +144,13 @@ impl ListCursors<'_> {
     /// 400 when the cursor was altered, or belongs to another list.
     pub fn decode<P: DeserializeOwned>(&self, cursor: Option<Cursor>) -> Result<Option<P>, ApiError> {
         let Some(Cursor(sealed)) = cursor else { return Ok(None) };
-        match self.seal.open::<(u128, P)>(&sealed, Timestamp(0)) {
-            Ok((id, position)) if id == self.id => Ok(Some(position)),
+        let opened = match self.seal.unpack(&POSITION, &sealed) {
+            Some((id, position)) => serde_json::from_str(&position).ok().map(|position| (id, position)),
+            // Programs may have stored a cursor of 0.1.0.
+            None => self.seal.open::<(u128, P)>(&sealed, Timestamp(0)).ok(),
+        };
+        match opened {
+            Some((id, position)) if id == self.id => Ok(Some(position)),
             _ => Err(ApiError::new(&problem_types::BAD_CURSOR)),
         }
     }
@@ -349,6 +359,14 @@ mod tests {
         assert_eq!(decode(&list).unwrap(), Some(("b".to_owned(), u128::MAX)));
         assert!(decode(&("listHotels", Some("town"), 3u8)).is_err());
         assert_eq!(cursors.decode::<u64>(&list, None).unwrap(), None);
+    }
+
+    #[test]
+    fn a_cursor_of_0_1_0_is_still_valid_for_its_list() {
+        let cursors = Cursors::random();
+        let cursor = cursors.seal.seal(&(list_id(&"q", None), 7u64), None);
+        assert_eq!(cursors.decode::<u64>(&"q", cursor.parse().ok()).unwrap(), Some(7));
+        assert!(reject(&cursors, &"other", &cursor));
     }
 
     #[test]

@@ -143,7 +143,7 @@ impl Plan {
 
     /// A request to hold a room with an offer.
     pub fn hold(&self, offer: &str, token: &str) -> anyhow::Result<Request> {
-        // Offers are PASETO tokens, which JSON need not escape.
+        // Offers are base64, which JSON need not escape.
         let body =
             format!(r#"{{"offer":"{offer}","guest":{{"name":"Load Guest","email":"guest@load.example"}}}}"#);
         self.site.post("/v1/reservations", Some(token), "application/json", body)

@@ -6,7 +6,8 @@
 //! | ID token | [`IdTokenKey::sign`] | JSON Web Token, RS256 |
 //! | code of an authenticator app | the app | TOTP, checked by [`TotpSecret::check`] |
 //! | response of a passkey | the browser | checked by [`RelyingParty`] |
-//! | sealed offer, cursor or form | [`Seal`] | PASETO v4.local, its purpose as implicit assertion |
+//! | sealed cookie or form | [`Seal::seal`] | PASETO v4.local, its purpose as implicit assertion |
+//! | offer or cursor | [`Seal::pack`] | `p1.` and AES-256-GCM-SIV, its kind as associated data |
 //! | tag of a link in a mail | [`MacKey`] | keyed MAC over the parts of the link; nothing is stored |
 //! | node credential | [`ClusterKey::node_credential`] | PASETO v4.local, valid for a minute, purpose `node` |
 //! | operator credential | [`Verifier::operator_credential`] | PASETO v4.local, valid for ten minutes, purpose `operator` |

@@ -3,13 +3,18 @@
 use std::marker::PhantomData;
 use std::sync::Arc;
 
+use aws_lc_rs::aead::{AES_256_GCM_SIV, Aad, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
 use data_encoding::BASE64URL_NOPAD;
 use pasetors::keys::SymmetricKey;
 use pasetors::version4::V4;
 use protocol::{Timestamp, codec};
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
+use zeroize::Zeroizing;
 
 use crate::paseto;
+
+/// The beginning of a packed value, which names its form.
+const PACKED: &str = "p1.";
 
 /// Seals and opens values for one purpose. Cheap to clone.
 #[derive(Clone, derive_more::Debug)]
@@ -17,6 +22,8 @@ use crate::paseto;
 pub struct Seal {
     /// The first one seals, and any of them opens.
     keys: Arc<[SymmetricKey<V4>]>,
+    /// The same for packed values.
+    packing_keys: Arc<[LessSafeKey]>,
     purpose: Arc<str>,
 }
 
@@ -66,7 +73,11 @@ struct Opened<T> {
 
 impl Seal {
     pub(crate) fn new(keys: Arc<[SymmetricKey<V4>]>, purpose: &str) -> Self {
-        Self { keys, purpose: purpose.into() }
+        let packing_key = |key: &SymmetricKey<V4>| {
+            let bytes = Zeroizing::new(blake3::derive_key("auberge packed values", key.as_bytes()));
+            LessSafeKey::new(UnboundKey::new(&AES_256_GCM_SIV, &*bytes).expect("32 bytes are a key"))
+        };
+        Self { packing_keys: keys.iter().map(packing_key).collect(), keys, purpose: purpose.into() }
     }
 
     /// Seals `value` until `expires`, or without expiry. The value is encoded as JSON, so that a later version of its
@@ -95,22 +106,38 @@ impl Seal {
         }
     }
 
-    /// Seals `value` without expiry, in the encoding of [`codec`], which is several times shorter than JSON.
+    /// Seals `value` without expiry, in the encoding of [`codec`]. The result is several times shorter and cheaper than that of
+    /// [`Seal::seal`], whose PASETO can only hold text. AES-GCM-SIV stays safe if two of the random nonces are equal.
     pub fn pack<T: Serialize>(&self, kind: &Packed<T>, value: &T) -> String {
-        // The payload of a PASETO is text.
-        let text = BASE64URL_NOPAD.encode(&codec::encode(value));
-        paseto::encrypt(&self.keys[0], &self.purpose_of(kind.0), text.as_bytes())
+        let nonce: [u8; NONCE_LEN] = rand::random();
+        let mut bytes = codec::encode(value);
+        self.packing_keys[0]
+            .seal_in_place_append_tag(Nonce::assume_unique_for_key(nonce), Aad::from(kind.0), &mut bytes)
+            .expect("a value is shorter than 64 GiB");
+        bytes.extend(nonce);
+        let mut packed = PACKED.to_owned();
+        BASE64URL_NOPAD.encode_append(&bytes, &mut packed);
+        packed
     }
 
     /// Opens what [`Seal::pack`] sealed as this kind. `None` for anything else.
     pub fn unpack<T: DeserializeOwned>(&self, kind: &Packed<T>, sealed: &str) -> Option<T> {
-        let purpose = self.purpose_of(kind.0);
-        let text = self.keys.iter().find_map(|key| paseto::decrypt(key, &purpose, sealed))?;
-        codec::decode(&BASE64URL_NOPAD.decode(text.as_bytes()).ok()?).ok()
+        let Some(text) = sealed.strip_prefix(PACKED) else { return self.unpack_paseto(kind, sealed) };
+        let bytes = BASE64URL_NOPAD.decode(text.as_bytes()).ok()?;
+        let (encrypted, nonce) = bytes.split_last_chunk::<NONCE_LEN>()?;
+        self.packing_keys.iter().find_map(|key| {
+            let mut bytes = encrypted.to_vec();
+            let plain =
+                key.open_in_place(Nonce::assume_unique_for_key(*nonce), Aad::from(kind.0), &mut bytes);
+            codec::decode(plain.ok()?).ok()
+        })
     }
 
-    fn purpose_of(&self, kind: &str) -> String {
-        [&self.purpose, "/", kind].concat()
+    /// Opens what 0.1.0 packed: the offers of open checkouts, and of requests that are retried after the upgrade.
+    fn unpack_paseto<T: DeserializeOwned>(&self, kind: &Packed<T>, sealed: &str) -> Option<T> {
+        let purpose = [&self.purpose, "/", kind.0].concat();
+        let text = self.keys.iter().find_map(|key| paseto::decrypt(key, &purpose, sealed))?;
+        codec::decode(&BASE64URL_NOPAD.decode(text.as_bytes()).ok()?).ok()
     }
 }
 
@@ -179,6 +206,38 @@ mod tests {
         assert_eq!(cluster.seal("cursors").unpack(&kind, &packed), None);
         assert_eq!(seal.unpack(&kind, &seal.seal(&offer(), None)), None);
         assert_eq!(seal.open::<Offer>(&packed, Timestamp(0)), Err(SealError::Invalid));
+    }
+
+    #[test]
+    fn a_packed_value_does_not_open_when_it_is_altered_or_cut() {
+        let kind = Packed::named("offer");
+        let seal = ClusterKey::random().seal("offers");
+        let packed = seal.pack(&kind, &offer());
+        assert_ne!(packed, seal.pack(&kind, &offer()), "each has its own nonce");
+        assert_eq!(ClusterKey::random().seal("offers").unpack(&kind, &packed), None);
+        for at in 0..packed.len() {
+            let other = if packed[at..].starts_with('A') { 'B' } else { 'A' };
+            let altered = format!("{}{other}{}", &packed[..at], &packed[at + 1..]);
+            assert_eq!(seal.unpack(&kind, &altered).or(seal.unpack(&kind, &packed[..at])), None, "{at}");
+        }
+    }
+
+    #[test]
+    fn a_packed_value_opens_with_an_earlier_key() {
+        let kind = Packed::named("offer");
+        let [old, new] = [(); 2].map(|()| ClusterKey::random().seal("offers"));
+        let both = Seal::new([new.keys[0].clone(), old.keys[0].clone()].into(), "offers");
+        assert_eq!(both.unpack(&kind, &old.pack(&kind, &offer())), Some(offer()));
+        assert_eq!(new.unpack(&kind, &both.pack(&kind, &offer())), Some(offer()));
+    }
+
+    #[test]
+    fn a_value_that_0_1_0_has_packed_still_opens_as_its_own_kind() {
+        let seal = ClusterKey::random().seal("offers");
+        let text = BASE64URL_NOPAD.encode(&codec::encode(&offer()));
+        let packed = paseto::encrypt(&seal.keys[0], "offers/offer", text.as_bytes());
+        assert_eq!(seal.unpack(&Packed::named("offer"), &packed), Some(offer()));
+        assert_eq!(seal.unpack(&Packed::<Offer>::named("change"), &packed), None);
     }
 
     #[test]
