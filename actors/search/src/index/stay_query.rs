@@ -1,9 +1,18 @@
 //! A query for a stay, and seasonal prices of its nights, grouped by month and weekday.
 
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
 use domain::party::{RoomParty, distribute};
 use domain::tourist_tax::Occupancy;
-use domain::{Currency, SeasonFactors, StayDates, pricing};
+use domain::{Currency, Date, SeasonFactors, StayDates, pricing};
+use jiff::tz::TimeZone;
 use protocol::Timestamp;
+
+use super::local_date;
+
+type RoomKey = (u32, Vec<u8>);
 
 /// A query for rooms for a stay.
 #[derive(Debug)]
@@ -19,9 +28,13 @@ pub(crate) struct StayQuery {
     /// The guests of a room, and the number of such rooms.
     pub parties: Vec<(RoomParty, i64)>,
     /// The time of the query, for advance-purchase windows.
-    pub now: Timestamp,
+    now: Timestamp,
     /// The number of nights by month and weekday: at most 21 combinations.
     pub kinds: Vec<(u8, u8, i64)>,
+    /// The last result of [`Self::today`]: most hotels of a search are in one zone.
+    today: RefCell<Option<(TimeZone, Date)>>,
+    /// The results of [`Self::of_room`], by adults and children: each hotel asks for the same few.
+    of_rooms: RefCell<BTreeMap<RoomKey, Rc<Self>>>,
 }
 
 impl StayQuery {
@@ -43,11 +56,30 @@ impl StayQuery {
             parties.chunk_by(|one, next| one == next).map(|run| (run[0].clone(), run.len() as i64)).collect();
         let nights = stay.length();
         let children = children.to_vec();
-        Self { stay, check_in, check_out, nights, guests, rooms, children, parties, now, kinds }
+        Self {
+            stay,
+            check_in,
+            check_out,
+            nights,
+            guests,
+            rooms,
+            children,
+            parties,
+            now,
+            kinds,
+            today: RefCell::default(),
+            of_rooms: RefCell::default(),
+        }
     }
 
     /// The same stay for one room with these guests.
-    pub fn of_room(&self, party: &RoomParty) -> Self {
+    pub fn of_room(&self, party: &RoomParty) -> Rc<Self> {
+        let mut known = self.of_rooms.borrow_mut();
+        let query = known.entry((party.adults, party.children.clone()));
+        Rc::clone(query.or_insert_with(|| Rc::new(self.for_party(party))))
+    }
+
+    fn for_party(&self, party: &RoomParty) -> Self {
         let guests = party.adults + party.children.len() as u32;
         let parties = distribute(guests, &party.children, 1).into_iter().map(|party| (party, 1)).collect();
         Self {
@@ -56,7 +88,18 @@ impl StayQuery {
             children: party.children.clone(),
             parties,
             kinds: self.kinds.clone(),
+            today: RefCell::default(),
+            of_rooms: RefCell::default(),
             ..*self
+        }
+    }
+
+    /// The date in a zone at the time of the query.
+    pub fn today(&self, zone: &TimeZone) -> Date {
+        let mut last = self.today.borrow_mut();
+        match &*last {
+            Some((known, date)) if known == zone => *date,
+            _ => last.insert((zone.clone(), local_date(zone, self.now))).1,
         }
     }
 
@@ -100,10 +143,17 @@ pub(crate) fn night_price(amount: i64, month: u16, weekday: u16, currency: Curre
 
 #[cfg(test)]
 mod tests {
-    use domain::Date;
     use proptest::prelude::*;
 
     use super::*;
+
+    #[test]
+    fn each_zone_has_its_own_date() {
+        let stay = StayDates::new(Date(10), Date(11)).unwrap();
+        let query = StayQuery::new(stay, 1, &[], 1, Timestamp(0));
+        let zones = ["Europe/Berlin", "Europe/Berlin", "America/Lima", "Europe/Berlin"];
+        assert_eq!(zones.map(|zone| query.today(&TimeZone::get(zone).unwrap()).0), [0, 0, -1, 0]);
+    }
 
     proptest! {
         #[test]

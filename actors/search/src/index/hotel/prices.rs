@@ -94,7 +94,8 @@ impl IndexedHotel {
             // Room types that never have enough rooms do not count.
             let sold = room.rooms >= rooms || day.left >= rooms;
             for plan in &room.plans {
-                let rules = room.rules.as_ref().map(|rules| (rules.of_plan(plan.position), rules.today(now)));
+                let rules =
+                    room.rules.as_ref().map(|rules| (rules.of_plan(plan.position), rules.today(&query)));
                 let of_rules = rules.map(|(rules, _)| rules.on(date)).unwrap_or_default();
                 let own = plan.restrictions_on(date).and(of_rules);
                 night.departure |= sold && !day.closed_to_departure && !own.closed_to_departure;
@@ -130,7 +131,7 @@ impl Room {
     pub(super) fn sells(&self, query: &StayQuery, plan: &Plan) -> bool {
         let obstacle = |rules: &RuledRoom| {
             let own = rules.of_plan(plan.position);
-            own.is_restricted().then(|| own.obstacles(query.stay, rules.today(query.now)).next())?
+            own.is_restricted().then(|| own.obstacles(query.stay, rules.today(query)).next())?
         };
         self.rules.as_deref().and_then(obstacle).is_none()
             && (plan.restrictions.is_empty()

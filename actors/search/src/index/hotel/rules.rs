@@ -3,10 +3,9 @@
 use contracts::search::Night;
 use domain::{Currency, Date, PriceRules, RatePlan, RatePlanId, Rates, RoomType, RoomUse};
 use jiff::tz::TimeZone;
-use protocol::Timestamp;
 
+use crate::index::StayQuery;
 use crate::index::calendar::Column;
-use crate::index::{StayQuery, local_date};
 
 /// A room type with all its rate plans, because one that is off sale can be the base of another.
 #[derive(Debug, Clone, PartialEq)]
@@ -45,8 +44,8 @@ impl RuledRoom {
     }
 
     /// The date at the hotel.
-    pub fn today(&self, now: Timestamp) -> Date {
-        local_date(&self.zone, now)
+    pub fn today(&self, query: &StayQuery) -> Date {
+        query.today(&self.zone)
     }
 
     /// The price of a night for all rooms; `None` if it is not sold.
