@@ -177,7 +177,9 @@ async fn an_offer_is_in_the_reader_s_language_and_links_to_the_checkout() {
     let anyone = server.anyone();
     let first = async |languages: &str| {
         let offers = anyone.get(&format!("/v1/hotels/{inn}/offers?{}", stay().query()));
-        offers.header("accept-language", languages).await.expect(200).json()["items"][0].take()
+        let offers = offers.header("accept-language", languages).await.expect(200);
+        assert!(offers.headers.get_all("vary").iter().any(|vary| vary == "Accept-Language"));
+        offers.json()["items"][0].take()
     };
     for (languages, name) in
         [("de-AT, en;q=0.5", "Doppelzimmer"), ("en, de;q=0.5", "Double"), ("*", "Double")]

@@ -169,6 +169,11 @@ impl Inputs {
         Ok(())
     }
 
+    /// Whether the response depends on `Accept-Language`.
+    pub(crate) fn takes_language(&self) -> bool {
+        self.headers.iter().any(|(name, _)| name == header::ACCEPT_LANGUAGE)
+    }
+
     /// Whether the operation will answer with 401.
     pub(crate) fn lacks_token(&self, request: &Request) -> bool {
         self.needs_token && !request.headers().contains_key(header::AUTHORIZATION)

@@ -129,6 +129,9 @@ impl PathItem {
             Ok(response) => response,
             Err(error) => error_response::from_error(error, &sent, &self.route.0.template),
         };
+        if operation.inputs.takes_language() {
+            response.headers_mut().append(header::VARY, HeaderValue::from_static("Accept-Language"));
+        }
         if operation.method == Method::PATCH && response.status() == StatusCode::UNSUPPORTED_MEDIA_TYPE {
             response.headers_mut().insert(ACCEPT_PATCH, PATCH_TYPES);
         }
