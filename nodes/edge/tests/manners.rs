@@ -149,7 +149,7 @@ async fn the_preferred_content_coding_is_used() {
         ("gzip;q=0", ""),
         ("identity, gzip;q=0.5", ""),
     ] {
-        let answer = ask(&server, "GET /v1/notes", &[("accept-encoding", accepted)], "").await;
+        let answer = ask(&server, "GET /v1/notes?limit=45", &[("accept-encoding", accepted)], "").await;
         assert_eq!((answer.status, answer.header("content-encoding")), (200, coding), "{accepted}");
         let varies = answer.headers.get_all("vary").iter().any(|vary| vary == "Accept-Encoding");
         assert!(varies, "{accepted}: {:?}", answer.headers);

@@ -277,13 +277,13 @@ async fn responses_of_operations_are_not_stored_by_shared_caches() {
 #[tokio::test]
 async fn large_texts_are_compressed_if_the_client_accepts_it() {
     let server = server().endpoint();
-    let plain = ask(&server, "GET /v1/notes", &[], "").await;
+    let plain = ask(&server, "GET /v1/notes?limit=45", &[], "").await;
     assert!(!plain.headers.contains_key("content-encoding"));
-    let packed = ask(&server, "GET /v1/notes", &[("accept-encoding", "gzip, br;q=0")], "").await;
+    let packed = ask(&server, "GET /v1/notes?limit=45", &[("accept-encoding", "gzip, br;q=0")], "").await;
     assert_eq!(packed.header("content-encoding"), "gzip");
     assert!(packed.text.len() < plain.text.len());
-    let small = ask(&server, "GET /v1/notes/1", &[("accept-encoding", "gzip")], "").await;
-    assert!(!small.headers.contains_key("content-encoding"));
+    let small = ask(&server, "GET /v1/notes?limit=20", &[("accept-encoding", "gzip")], "").await;
+    assert!(small.text.len() > 2000 && !small.headers.contains_key("content-encoding"));
 }
 
 #[tokio::test]

@@ -4,6 +4,7 @@ mod access_log;
 mod bind;
 mod body;
 mod builtin;
+mod compression;
 mod connections;
 mod cors;
 mod error_response;

@@ -2,46 +2,20 @@
 
 use std::sync::Arc;
 
-use async_compression::tokio::bufread::{GzipEncoder, ZstdEncoder};
 use http_body_util::combinators::BoxBody;
 use hyper::body::Bytes;
 use poem::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 use poem::{Body, IntoResponse, Response};
-use tokio::io::BufReader;
 
+use super::compression::{Compression, Effort};
 use super::weights::weighted;
 use crate::assets::Asset;
 use crate::etag::ETag;
+use crate::payload::JSON;
 
-/// Smaller bodies are not compressed, in bytes.
-const COMPRESSED_MIN: usize = 1024;
-
-/// A content coding that compresses.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Compression {
-    Zstd,
-    Gzip,
-}
-
-impl Compression {
-    /// In the order in which they are chosen among equals: zstd compresses faster.
-    const ALL: [Self; 2] = [Self::Zstd, Self::Gzip];
-
-    fn name(self) -> &'static str {
-        match self {
-            Self::Zstd => "zstd",
-            Self::Gzip => "gzip",
-        }
-    }
-
-    fn compress(self, body: Body) -> Body {
-        let plain = BufReader::new(body.into_async_read());
-        match self {
-            Self::Zstd => Body::from_async_read(ZstdEncoder::new(plain)),
-            Self::Gzip => Body::from_async_read(GzipEncoder::new(plain)),
-        }
-    }
-}
+/// Smaller bodies are not compressed, in bytes. They are at most three packets, which leave at once, so compression would cost more
+/// time than it saves. An [`Asset`] is compressed only once, and has no minimum.
+const COMPRESSED_MIN: u64 = 4096;
 
 /// Answers with 304 if the client has the current version.
 pub(crate) fn apply_if_none_match(response: &mut Response, request: &Negotiation) {
@@ -157,10 +131,11 @@ pub(crate) async fn encode(mut response: Response, request: &Negotiation) -> Res
     let body: BoxBody<_, std::io::Error> = response.take_body().into();
     let length = hyper::body::Body::size_hint(&body).exact();
     response.set_body(Body::from(body));
+    let asset = response.data::<Arc<Asset>>().cloned();
     let compress = match length {
         // Nothing to compress, as in a 304.
         Some(0) => false,
-        Some(length) => length >= COMPRESSED_MIN as u64 || !identity,
+        Some(length) => length >= COMPRESSED_MIN || asset.is_some() || !identity,
         // A stream is sent as it is made, unless it is text of unknown length.
         None => text,
     };
@@ -168,7 +143,6 @@ pub(crate) async fn encode(mut response: Response, request: &Negotiation) -> Res
         return response;
     }
     response.headers_mut().remove(header::CONTENT_LENGTH);
-    let asset = response.data::<Arc<Asset>>().cloned();
     // Boxed, so that the future of every other request stays small.
     if let Some(asset) = asset
         && let Some((coding, compressed)) = Box::pin(smallest(&asset, algorithm, gzip)).await
@@ -178,15 +152,17 @@ pub(crate) async fn encode(mut response: Response, request: &Negotiation) -> Res
         return response;
     }
     response.headers_mut().insert(header::CONTENT_ENCODING, HeaderValue::from_static(algorithm.name()));
-    let compressed = algorithm.compress(response.take_body());
-    response.set_body(compressed);
-    // At once: an encoder takes megabytes, which a client that does not read would keep in use.
-    if length.is_some() {
-        match response.take_body().into_bytes().await {
-            Ok(compressed) => response.set_body(compressed),
-            Err(_) => return StatusCode::INTERNAL_SERVER_ERROR.into_response(),
-        }
+    let plain = response.take_body();
+    if length.is_none() {
+        response.set_body(algorithm.compress_stream(plain));
+        return response;
     }
+    let effort = if response.content_type() == Some(JSON) { Effort::Fast } else { Effort::Small };
+    let plain = plain.into_bytes().await.ok();
+    let Some(compressed) = plain.and_then(|plain| algorithm.compress(&plain, effort).ok()) else {
+        return StatusCode::INTERNAL_SERVER_ERROR.into_response();
+    };
+    response.set_body(compressed);
     response
 }
 
