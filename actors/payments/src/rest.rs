@@ -97,7 +97,7 @@ enum Tag {
 }
 
 /// The event was received.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(rename = "BankEventReceipt")]
 pub struct Received {
     /// Always true.

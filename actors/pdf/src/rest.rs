@@ -30,7 +30,7 @@ enum Tag {
 }
 
 /// A template, without its source.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct TemplateSummary {
     /// The name of the template.
     name: String,
@@ -44,7 +44,7 @@ pub struct TemplateSummary {
 }
 
 /// A template.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct Template {
     #[oai(flatten)]
     summary: TemplateSummary,

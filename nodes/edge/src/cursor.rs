@@ -340,6 +340,18 @@ impl<T: ToJSON> ToJSON for Page<T> {
     }
 }
 
+impl<T: WriteJson> WriteJson for Page<T> {
+    fn write_json(&self, json: &mut Vec<u8>) {
+        json.push(b'{');
+        Member(&self.items).write("\"items\":", json);
+        Member(&self.next_cursor).write("\"next_cursor\":", json);
+        if !self.unreachable.is_empty() {
+            Member(&self.unreachable).write("\"unreachable\":", json);
+        }
+        json.push(b'}');
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

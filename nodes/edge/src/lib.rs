@@ -60,11 +60,13 @@ mod string_type;
 pub mod text_file;
 mod trait_items;
 mod validate;
+pub mod write_json;
 
 pub use caller::{Caller, Deadline, RequestId, SignedIn};
 pub use changed::read_matching;
 pub use client_address::{ClientAddress, HashedAddress};
 pub use cursor::{Cursor, Cursors, Limit, ListCursors, Page};
+pub use edge_derive::WriteJson;
 pub use error::{ApiError, api_error};
 pub use etag::{ETag, Expected, IfMatch, expected_version};
 pub use form::{Form, FormError, Parameters};
@@ -89,3 +91,4 @@ pub use server::{
     InProcess, OwnErrorFormat, PlainRequest, Redirect, Server, Settings, ShutdownSignal, Tls, WrittenBack,
     path_segment, set_once,
 };
+pub use write_json::{WriteJson, json_bytes};

@@ -2,10 +2,11 @@
 
 use std::marker::PhantomData;
 
-use poem::{FromRequest, IntoResponse, Request, RequestBody, Response};
+use poem::http::{HeaderValue, header};
+use poem::{IntoResponse, Request, RequestBody, Response};
 use poem_openapi::error::ContentTypeError;
 use poem_openapi::registry::{MetaMediaType, MetaRequest, MetaResponses, MetaSchemaRef, Registry};
-use poem_openapi::types::{ParseFromJSON, ToJSON, Type};
+use poem_openapi::types::{ParseFromJSON, Type};
 use poem_openapi::{ApiExtractor, ApiResponse, ExtractParamOptions};
 
 use crate::error::ApiError;
@@ -14,8 +15,11 @@ use crate::json::parse_json;
 use crate::meta::response_meta;
 use crate::problem::{FieldError, Problem, problem_types};
 use crate::validate::{self, Nulls};
+use crate::write_json::{WriteJson, json_bytes};
 
 pub(crate) const JSON: &str = "application/json";
+/// The number of headers of a response of an API, and some more. Their table is allocated once.
+pub(crate) const HEADERS: usize = 20;
 /// The media types of a [`MergePatch`]. Other formats of changes are JSON, too, and mean something else.
 const MERGE_PATCH: [&str; 2] = ["application/merge-patch+json", JSON];
 
@@ -42,9 +46,12 @@ impl<T> WrittenJson<T> {
     }
 }
 
-/// Encodes a value as JSON, as its schema describes it.
-pub fn json_bytes<T: ToJSON>(value: &T) -> Vec<u8> {
-    serde_json::to_vec(&value.to_json()).expect("values serialise")
+/// A 200 with this JSON.
+pub(crate) fn json_response(json: Vec<u8>) -> Response {
+    let mut response = Response::from(json);
+    response.headers_mut().reserve(HEADERS);
+    response.headers_mut().insert(header::CONTENT_TYPE, HeaderValue::from_static(JSON));
+    response
 }
 
 /// The documentation of a request with one media type.
@@ -229,13 +236,13 @@ impl<'a, T: ParseFromJSON> ApiExtractor<'a> for MergePatch<T> {
     }
 }
 
-impl<T: ToJSON> IntoResponse for Json<T> {
+impl<T: WriteJson> IntoResponse for Json<T> {
     fn into_response(self) -> Response {
-        Response::builder().content_type(JSON).body(json_bytes(&self.0))
+        json_response(json_bytes(&self.0))
     }
 }
 
-impl<T: ToJSON> ApiResponse for Json<T> {
+impl<T: WriteJson> ApiResponse for Json<T> {
     fn meta() -> MetaResponses {
         response_meta("Success", 200, JSON, T::schema_ref())
     }
@@ -247,7 +254,7 @@ impl<T: ToJSON> ApiResponse for Json<T> {
 
 impl<T: Send> IntoResponse for WrittenJson<T> {
     fn into_response(self) -> Response {
-        Response::builder().content_type(JSON).body(self.json)
+        json_response(self.json.into_bytes())
     }
 }
 

@@ -4,11 +4,11 @@ use poem::http::{HeaderValue, StatusCode, header};
 use poem::{IntoResponse, Response};
 use poem_openapi::ApiResponse;
 use poem_openapi::registry::{MetaResponse, MetaResponses, MetaSchema, MetaSchemaRef, Registry};
-use poem_openapi::types::ToJSON;
 
 use crate::etag::ETag;
 use crate::meta::{response_meta, with_headers};
-use crate::payload::{JSON, json_bytes};
+use crate::payload::{JSON, json_response};
+use crate::write_json::{WriteJson, json_bytes};
 
 const LOCATION: &str = "Location";
 const ETAG: &str = "ETag";
@@ -19,7 +19,8 @@ fn json<const N: usize>(
     body: Vec<u8>,
     headers: [(header::HeaderName, String); N],
 ) -> Response {
-    let mut response = Response::builder().status(status).content_type(JSON).body(body);
+    let mut response = json_response(body);
+    response.set_status(status);
     for (name, value) in headers {
         // Values consist of ids and versions. One that is not valid in a header is omitted.
         if let Ok(value) = HeaderValue::try_from(value) {
@@ -32,7 +33,7 @@ fn json<const N: usize>(
 /// Documents a response whose body is the JSON of its `T`.
 macro_rules! documented {
     ($Response:ident, $description:expr, $status:expr, $headers:expr) => {
-        impl<T: ToJSON> ApiResponse for $Response<T> {
+        impl<T: WriteJson> ApiResponse for $Response<T> {
             fn meta() -> MetaResponses {
                 with_headers(response_meta($description, $status, JSON, T::schema_ref()), &$headers)
             }
@@ -61,7 +62,7 @@ impl<T> Created<T> {
     }
 }
 
-impl<T: ToJSON> IntoResponse for Created<T> {
+impl<T: WriteJson> IntoResponse for Created<T> {
     fn into_response(self) -> Response {
         let headers = [(header::LOCATION, self.location), (header::ETAG, self.etag.to_string())];
         json(StatusCode::CREATED, json_bytes(&self.value), headers)
@@ -79,7 +80,7 @@ pub struct CreatedUnversioned<T> {
     pub value: T,
 }
 
-impl<T: ToJSON> IntoResponse for CreatedUnversioned<T> {
+impl<T: WriteJson> IntoResponse for CreatedUnversioned<T> {
     fn into_response(self) -> Response {
         json(StatusCode::CREATED, json_bytes(&self.value), [(header::LOCATION, self.location)])
     }
@@ -96,7 +97,7 @@ pub struct Accepted<T> {
     pub value: T,
 }
 
-impl<T: ToJSON> IntoResponse for Accepted<T> {
+impl<T: WriteJson> IntoResponse for Accepted<T> {
     fn into_response(self) -> Response {
         let headers = [(header::LOCATION, self.location), (header::RETRY_AFTER, "1".to_owned())];
         json(StatusCode::ACCEPTED, json_bytes(&self.value), headers)
@@ -120,7 +121,7 @@ impl<T> WithETag<T> {
     }
 }
 
-impl<T: ToJSON> IntoResponse for WithETag<T> {
+impl<T: WriteJson> IntoResponse for WithETag<T> {
     fn into_response(self) -> Response {
         // The response is for this caller: shared caches must not store it, and the client must revalidate it.
         let headers =
@@ -135,7 +136,7 @@ documented!(WithETag, "Success", 200, [ETAG]);
 #[derive(Debug, Clone)]
 pub struct NoStore<T>(pub T);
 
-impl<T: ToJSON> IntoResponse for NoStore<T> {
+impl<T: WriteJson> IntoResponse for NoStore<T> {
     fn into_response(self) -> Response {
         let headers =
             [(header::CACHE_CONTROL, "no-store".to_owned()), (header::PRAGMA, "no-cache".to_owned())];
@@ -152,7 +153,7 @@ pub(crate) const SECRET: &str = "A secret (must not be cached)";
 #[derive(Debug, Clone)]
 pub struct Secret<T>(pub T);
 
-impl<T: ToJSON> IntoResponse for Secret<T> {
+impl<T: WriteJson> IntoResponse for Secret<T> {
     fn into_response(self) -> Response {
         NoStore(self.0).into_response()
     }

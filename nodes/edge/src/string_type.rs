@@ -40,6 +40,11 @@ macro_rules! __string_type {
                 Some(::serde_json::Value::String(self.to_string()))
             }
         }
+        impl $crate::WriteJson for $type {
+            fn write_json(&self, json: &mut Vec<u8>) {
+                $crate::write_json::write_text(self, json);
+            }
+        }
         impl ::serde::Serialize for $type {
             fn serialize<S: ::serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
                 serializer.collect_str(self)

@@ -84,7 +84,7 @@ mod other {
     }
 
     /// Another service's idea of a note.
-    #[derive(Object)]
+    #[derive(Object, edge::WriteJson)]
     pub struct Note {
         /// Only this.
         pub only: String,
@@ -156,14 +156,14 @@ mod described {
     }
 
     /// A size.
-    #[derive(Object)]
+    #[derive(Object, edge::WriteJson)]
     pub struct Size {
         /// Its length, in centimetres.
         pub length: u32,
     }
 
     /// A room.
-    #[derive(Object)]
+    #[derive(Object, edge::WriteJson)]
     pub struct Room {
         /// Its id.
         pub room_id: String,
@@ -181,7 +181,7 @@ mod described {
     }
 
     /// Changes to a room.
-    #[derive(Object)]
+    #[derive(Object, edge::WriteJson)]
     pub struct RoomUpdate {
         /// Null removes it.
         #[oai(nullable)]

@@ -12,3 +12,4 @@ mod strict;
 mod support;
 #[allow(dead_code, reason = "it is documentation, which only has to compile")]
 mod tutorial;
+mod write_json;

@@ -43,7 +43,7 @@ enum Tag {
 }
 
 /// A note.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct Note {
     /// Its id.
     pub id: String,
@@ -52,7 +52,7 @@ pub struct Note {
 }
 
 /// The content of a note.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct NoteCreate {
     /// Its title.
     #[oai(validator(min_length = 1, max_length = 80))]
@@ -60,7 +60,7 @@ pub struct NoteCreate {
 }
 
 /// Changes to a note. Absent fields are unchanged; `null` clears those that are nullable, and is refused for others.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct NoteUpdate {
     /// Its title.
     #[oai(validator(min_length = 1, max_length = 80))]

@@ -33,7 +33,7 @@ pub(super) struct Authorize {
 }
 
 /// The form of the consent page.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 #[oai(rename = "AuthorizationDecision")]
 #[allow(dead_code)]
 struct Decision {

@@ -98,7 +98,7 @@ fn redirect_code(why: InvalidRedirect) -> Code {
 }
 
 /// A client.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(rename = "OAuthClient", skip_serializing_if_is_none)]
 pub struct ClientBody {
     /// The client's id.
@@ -136,7 +136,7 @@ pub struct SecretRotation {
 }
 
 /// A created client.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(rename = "OAuthClientCredentials", skip_serializing_if_is_none)]
 pub struct MadeClient {
     /// The client's id.

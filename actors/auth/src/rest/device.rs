@@ -25,7 +25,7 @@ pub(super) struct Device {
 }
 
 /// The form of the page.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 #[allow(dead_code)]
 struct DeviceDecision {
     /// The user code

@@ -10,7 +10,6 @@ use language::Language;
 use poem::http::header;
 use poem::{IntoResponse, Request, Response};
 use poem_openapi::registry::{MetaResponses, Registry};
-use poem_openapi::types::{ToJSON, Type};
 use poem_openapi::{ApiResponse, Object, OpenApi};
 use strum::VariantNames;
 
@@ -23,7 +22,7 @@ pub(super) struct Discovery {
 }
 
 /// Metadata of the server (RFC 8414 §2, OpenID Connect Discovery §3).
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct ServerMetadata {
     /// The issuer of tokens.
     pub issuer: String,
@@ -84,7 +83,7 @@ pub struct ServerMetadata {
 }
 
 /// A public key that verifies access tokens: a JSON Web Key (RFC 8037) with members that PASETO needs.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct PublicKey {
     /// The key's id, which is in the footer of tokens: `k4.pid.…`.
     pub kid: String,
@@ -109,7 +108,7 @@ pub struct PublicKey {
 }
 
 /// How to verify access tokens, and the public keys for it, oldest first.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(rename = "PublicKeyList")]
 pub struct PublicKeys {
     /// All trusted keys.
@@ -126,7 +125,7 @@ pub struct PublicKeys {
 }
 
 /// A public key that verifies ID tokens (RFC 7517).
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct JsonWebKey {
     /// The key's id, which is in the header of tokens.
     pub kid: String,
@@ -144,7 +143,7 @@ pub struct JsonWebKey {
 }
 
 /// The public keys that verify ID tokens (RFC 7517 §5).
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct JsonWebKeySet {
     /// All trusted keys, oldest first.
     pub keys: Vec<JsonWebKey>,
@@ -154,7 +153,7 @@ pub struct JsonWebKeySet {
 #[derive(Debug, Clone)]
 pub struct Cacheable<T>(pub T);
 
-impl<T: ToJSON> IntoResponse for Cacheable<T> {
+impl<T: edge::WriteJson> IntoResponse for Cacheable<T> {
     fn into_response(self) -> Response {
         let mut response = Json(self.0).into_response();
         response
@@ -164,7 +163,7 @@ impl<T: ToJSON> IntoResponse for Cacheable<T> {
     }
 }
 
-impl<T: ToJSON + Type> ApiResponse for Cacheable<T> {
+impl<T: edge::WriteJson> ApiResponse for Cacheable<T> {
     fn meta() -> MetaResponses {
         edge::response_meta("OK (can be cached for 30 seconds)", 200, "application/json", T::schema_ref())
     }

@@ -12,7 +12,7 @@ use visitor::attempts::AttemptRefused;
 use super::responses::{header_meta, status_meta};
 
 /// An OAuth error response.
-#[derive(Debug, Clone, PartialEq, Eq, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Object, edge::WriteJson)]
 pub struct OAuthProblem {
     /// An error code of RFC 6749, 7009 or 8628.
     pub error: String,

@@ -27,7 +27,7 @@ struct GuestTokenCreate {
 }
 
 /// The access token of a guest without an account.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 struct GuestToken {
     /// The value for `Authorization: Bearer`. Keep it for as long as the page shows the booking: another token cannot read that.
     access_token: String,

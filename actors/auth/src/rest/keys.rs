@@ -45,7 +45,7 @@ pub enum Purpose {
 }
 
 /// A key that signs tokens.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(rename = "SigningKey", skip_serializing_if_is_none)]
 pub struct SigningKeyBody {
     /// The key's id, which is in tokens: `k4.pid.…` for access tokens, a thumbprint for ID tokens.

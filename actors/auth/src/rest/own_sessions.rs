@@ -19,7 +19,7 @@ pub(super) struct Sessions {
 }
 
 /// A session: a browser that is signed in, or an app that has access.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(rename = "Session", skip_serializing_if_is_none)]
 pub struct SessionBody {
     /// `ses_…`
@@ -43,7 +43,7 @@ pub struct SessionBody {
 }
 
 /// An app to which the user has granted access.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(rename = "AuthorizedApp")]
 pub struct AppBody {
     /// The client's id.

@@ -36,7 +36,7 @@ const BYTES_MAX: usize = 3000;
 pub(super) struct Register;
 
 /// An app that registers itself (RFC 7591 §2). Other members are ignored.
-#[derive(Debug, Object, Deserialize)]
+#[derive(Debug, Object, edge::WriteJson, Deserialize)]
 #[oai(rename = "ClientRegistrationCreate")]
 struct Metadata {
     /// The name, which users see before they allow access.
@@ -49,7 +49,7 @@ struct Metadata {
 }
 
 /// A registered app (RFC 7591 §3.2.1).
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 #[oai(rename = "ClientRegistration")]
 struct RegisteredClient {
     /// The client's id.

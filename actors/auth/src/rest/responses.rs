@@ -6,7 +6,7 @@ use poem_openapi::registry::{MetaHeader, MetaResponse, MetaResponses, MetaSchema
 use poem_openapi::{ApiResponse, Object};
 
 /// An access token response (RFC 6749 §5.1).
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(rename = "Token", skip_serializing_if_is_none)]
 pub struct TokenResponse {
     /// The value for `Authorization: Bearer …`.
@@ -24,7 +24,7 @@ pub struct TokenResponse {
 }
 
 /// An introspection response (RFC 7662 §2.2). An inactive token has no other properties.
-#[derive(Debug, Clone, Object, Default)]
+#[derive(Debug, Clone, Object, edge::WriteJson, Default)]
 #[oai(rename = "TokenIntrospection", skip_serializing_if_is_none)]
 pub struct IntrospectionResponse {
     /// Whether the token is valid now.
@@ -52,7 +52,7 @@ pub struct IntrospectionResponse {
 }
 
 /// A device authorization response (RFC 8628 §3.2).
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(rename = "DeviceAuthorization")]
 pub struct DeviceAuthorizationResponse {
     /// The device code, with which the device polls.

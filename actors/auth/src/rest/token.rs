@@ -34,7 +34,7 @@ pub(super) struct Tokens {
 }
 
 /// An access token request (RFC 6749 §4.1.3).
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 #[oai(rename = "TokenCreate")]
 #[allow(dead_code)]
 struct TokenRequest {
@@ -61,7 +61,7 @@ struct TokenRequest {
 }
 
 /// A token to revoke or introspect.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 #[allow(dead_code)]
 struct TokenReference {
     /// An access token or a refresh token
@@ -75,7 +75,7 @@ struct TokenReference {
 }
 
 /// A device authorization request (RFC 8628 §3.1).
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 #[oai(rename = "DeviceAuthorizationCreate")]
 #[allow(dead_code)]
 struct DeviceRequest {

@@ -13,7 +13,7 @@ pub(super) struct UserInfoEndpoint {
 }
 
 /// Claims about the user, as the scopes of the access token permit.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(rename = "UserInfo", skip_serializing_if_is_none)]
 pub struct UserInfoBody {
     /// The user's id, `usr_…`: the same as `sub` of the ID token.

@@ -17,7 +17,7 @@ pub(super) struct Api {
 }
 
 /// A portal's feed with the closed nights of one room.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct CalendarFeed {
     /// `fed_…`

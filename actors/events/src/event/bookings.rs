@@ -70,7 +70,7 @@ struct EventStayOutline {
 }
 
 /// One room of a reservation, with its doors, and without its guests and amounts.
-#[derive(Clone, Object)]
+#[derive(Clone, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub(crate) struct EventStay {
     #[oai(flatten)]

@@ -67,6 +67,8 @@ impl Type for Event {
     }
 }
 
+impl edge::WriteJson for Event {}
+
 impl ToJSON for Event {
     fn to_json(&self) -> Option<Value> {
         Some(self.0.clone())

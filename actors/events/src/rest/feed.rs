@@ -11,7 +11,7 @@ use poem::http::header;
 use poem::{Body, IntoResponse, Request, Response};
 use poem_openapi::param::{Header, Query};
 use poem_openapi::registry::{MetaMediaType, MetaResponses, MetaSchema, MetaSchemaRef, Registry};
-use poem_openapi::types::{ToJSON, Type};
+use poem_openapi::types::Type;
 use poem_openapi::{ApiResponse, Object, OpenApi};
 use tokio::sync::Semaphore;
 
@@ -38,7 +38,7 @@ impl Api {
 }
 
 /// A page of the feed.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct EventPage {
     /// The events, oldest first.
     #[oai(validator(max_items = 100))]
@@ -140,7 +140,7 @@ impl IntoResponse for Feed {
             Self::Page(page) => Response::builder()
                 .content_type("application/json")
                 .header(header::CACHE_CONTROL, "private, no-cache")
-                .body(page.to_json_string()),
+                .body(edge::json_bytes(&*page)),
             Self::Stream(stream) => {
                 let bytes = stream.map(|text| Ok::<_, std::io::Error>(text.into_bytes()));
                 Response::builder()

@@ -15,7 +15,7 @@ pub(super) struct Api {
 }
 
 /// An entry of the security log. It has ids and amounts only, and no names or addresses.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct SecurityEntry {
     /// `log_…`. Ids grow with time.

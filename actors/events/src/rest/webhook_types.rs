@@ -16,7 +16,7 @@ pub enum WebhookEndpointStatus {
 }
 
 /// A webhook endpoint.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub struct WebhookEndpoint {
     /// `whe_…`
@@ -68,7 +68,7 @@ pub enum WebhookDeliveryStatus {
 }
 
 /// The delivery of an event to a webhook endpoint.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub struct WebhookDelivery {
     /// The id of the event, which is also that of the delivery.
@@ -86,7 +86,7 @@ pub struct WebhookDelivery {
 }
 
 /// An attempt at a delivery.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub struct WebhookAttempt {
     /// When it began.

@@ -19,7 +19,7 @@ use crate::WEBHOOK_EVENTS;
 pub struct AccountApi(pub(super) Api);
 
 /// The Stripe accounts of a hotel, without their secrets.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 struct StripeAccounts {
     /// The account that new payments go to. Absent if they go to the server's.
     #[oai(skip_serializing_if_is_none)]
@@ -31,7 +31,7 @@ struct StripeAccounts {
 }
 
 /// A Stripe account of a hotel.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 struct StripeAccount {
     /// Stripe's id of the account.
     id: String,

@@ -21,7 +21,7 @@ enum PaymentMode {
 }
 
 /// The settings for a card form of your own.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 struct PaymentSettings {
     /// The bank. Money moves in the mode `live` only.
     mode: PaymentMode,

@@ -19,7 +19,7 @@ pub enum DisputeStatus {
 }
 
 /// A cardholder's claim against a payment. While one that is no inquiry is open, the payment cannot be refunded.
-#[derive(Debug, Clone, PartialEq, Eq, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub struct Dispute {
     /// The id by which the bank's dashboard lists it. An import replaces it by `imported_1`, …

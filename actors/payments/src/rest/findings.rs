@@ -67,7 +67,7 @@ pub enum FindingOutcome {
 }
 
 /// A difference between the bank, payments and reservations.
-#[derive(Clone, PartialEq, Eq, Object, derive_more::Debug)]
+#[derive(Clone, PartialEq, Eq, Object, edge::WriteJson, derive_more::Debug)]
 #[oai(skip_serializing_if_is_none)]
 // Personal data is never logged.
 #[debug("Finding({payment_id:?})")]
@@ -117,7 +117,7 @@ pub struct Finding {
 }
 
 /// Rooms of one type that are held for a lost booking.
-#[derive(Debug, Clone, PartialEq, Eq, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Object, edge::WriteJson)]
 pub struct FindingRooms {
     /// The room type.
     pub room_type_id: Id<RoomTypeId>,

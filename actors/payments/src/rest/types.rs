@@ -34,7 +34,7 @@ pub enum RefundStatus {
 }
 
 /// Why a payment failed.
-#[derive(Debug, Clone, PartialEq, Eq, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Object, edge::WriteJson)]
 pub struct PaymentFailure {
     /// A stable code: `card_declined`, `insufficient_funds`, `expired_card`, `authentication_expired`, `cancelled`, …
     /// After `account_refused`, no other card helps: the cause is the Stripe account.
@@ -42,14 +42,14 @@ pub struct PaymentFailure {
 }
 
 /// The action that the guest has to take.
-#[derive(Debug, Clone, PartialEq, Eq, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Object, edge::WriteJson)]
 pub struct NextAction {
     /// The page of the guest's bank (3-D Secure). It leads back to the payment's `return_url`.
     pub redirect_url: String,
 }
 
 /// A refund.
-#[derive(Debug, Clone, PartialEq, Eq, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub struct Refund {
     /// `ref_…`
@@ -91,7 +91,7 @@ pub enum Attention {
 }
 
 /// A refund receipt. It confirms a refund and states no tax, unlike the credit note that cancels an invoice.
-#[derive(Debug, Clone, PartialEq, Eq, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Object, edge::WriteJson)]
 pub struct RefundReceipt {
     /// `RF-000123`, consecutive for each hotel. After a restore or recovery a new series begins: `RF-20270601093000-000001`.
     pub number: String,
@@ -122,7 +122,7 @@ impl From<payments::RefundReceipt> for RefundReceipt {
 }
 
 /// A payment.
-#[derive(Debug, Clone, PartialEq, Eq, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub struct Payment {
     /// `pay_…`

@@ -25,7 +25,7 @@ const CHANGE_ATTEMPTS: usize = 5;
 pub(super) struct Api(pub Shared);
 
 /// Rooms that are set aside for a group.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 #[oai(rename = "Block", skip_serializing_if_is_none)]
 struct BlockResponse {
     /// Its id.
@@ -51,7 +51,7 @@ struct BlockResponse {
 }
 
 /// The pick-up of a room type on one night.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 struct BlockNight {
     /// The room type.
     room_type_id: Id<RoomTypeId>,
@@ -66,7 +66,7 @@ struct BlockNight {
 }
 
 /// How much a block can cost its organiser.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 struct BlockExposure {
     /// The charges of its reservations and holds that go to the organiser, invoiced or not.
     booked_total: api_types::Money,
@@ -94,7 +94,7 @@ impl RoomingListFile {
 }
 
 /// The result of a rooming list.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 struct RoomingListResult {
     /// Whether the rooms were booked: false for a dry run, and if there are `errors`.
     imported: bool,

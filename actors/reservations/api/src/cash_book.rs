@@ -16,7 +16,7 @@ use crate::{Shared, Tag};
 pub(crate) struct Api(pub Shared);
 
 /// An entry of the cash book.
-#[derive(Clone, Object)]
+#[derive(Clone, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct CashEntry {
     /// From 1, without gaps.
@@ -52,7 +52,7 @@ struct CashEntry {
 }
 
 /// The sums of a business day.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 struct CashDay {
     /// The business date.
     date: edge::Date,
@@ -67,7 +67,7 @@ struct CashDay {
 }
 
 /// The takings of a day by one method.
-#[derive(Clone, Object)]
+#[derive(Clone, Object, edge::WriteJson)]
 struct CashDayMethod {
     /// The method, as in reports.
     payment_method: String,
@@ -78,7 +78,7 @@ struct CashDayMethod {
 }
 
 /// The cash that one person has handled on a day.
-#[derive(Clone, Object)]
+#[derive(Clone, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct CashDayPerson {
     /// The user or client, if that is known.

@@ -35,7 +35,7 @@ enum ReportTable {
 }
 
 /// The decisions that the past business days have left to staff.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct NightAudit {
     /// The present business date.
@@ -69,7 +69,7 @@ struct NightAudit {
 /// The time whose changes may be lost. Card payments and portals' bookings come back by themselves or as findings. Enter these again:
 /// cash, bookings at the desk or without a card, check-ins, prices, the removal of staff and clients, passwords and erasures. Invoices
 /// of that time are missing.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct LostPeriod {
     /// The time of the last change that was kept.
@@ -97,7 +97,7 @@ struct LostPeriod {
 }
 
 /// A stay or a reservation that needs a decision.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 struct NightAuditTask {
     /// The reason.
     kind: Schema<AuditTask>,
@@ -109,7 +109,7 @@ struct NightAuditTask {
 }
 
 /// A night on which more rooms of a type are taken than exist.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 struct Overbooking {
     /// The date on which the night begins.
     date: edge::Date,

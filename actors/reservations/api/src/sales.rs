@@ -35,7 +35,7 @@ struct SaleLineCreate {
 }
 
 /// A sale without a booking. It was charged and paid in one step.
-#[derive(Clone, Object)]
+#[derive(Clone, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct Sale {
     /// From 1, without gaps.
@@ -65,7 +65,7 @@ struct Sale {
 }
 
 /// A line of a sale.
-#[derive(Clone, Object)]
+#[derive(Clone, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct SaleLine {
     /// The text on the receipt.
@@ -83,7 +83,7 @@ struct SaleLine {
 }
 
 /// The reversal of a sale and its payment.
-#[derive(Clone, Object)]
+#[derive(Clone, Object, edge::WriteJson)]
 struct SaleReversal {
     /// When it was made.
     created_at: edge::Instant,

@@ -18,7 +18,7 @@ use super::{Shared, Tag, problems};
 pub(super) struct Api(pub Shared);
 
 /// The clock of a hotel for tests. It goes on at the normal pace, and can be advanced.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 struct TestClock {
     /// The hotel.
     hotel_id: Id<HotelId>,

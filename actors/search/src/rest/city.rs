@@ -5,7 +5,7 @@ use poem_openapi::{Enum, Object};
 use serde::Serialize;
 
 /// A city of 15,000 inhabitants or more, or a smaller town that a hotel names. City data: GeoNames (CC BY 4.0).
-#[derive(Debug, Clone, PartialEq, Object, Serialize)]
+#[derive(Debug, Clone, PartialEq, Object, edge::WriteJson, Serialize)]
 pub struct City {
     /// The id: `cty_` and a number. For a city it is the GeoNames id.
     pub id: String,
@@ -70,7 +70,7 @@ pub enum CityMatchKind {
 }
 
 /// A city that matches a text.
-#[derive(Debug, Clone, PartialEq, Object)]
+#[derive(Debug, Clone, PartialEq, Object, edge::WriteJson)]
 pub struct CityMatch {
     /// The city.
     #[oai(flatten)]

@@ -19,7 +19,7 @@ pub enum DestinationKind {
 }
 
 /// A city, a region or a hotel.
-#[derive(Debug, Clone, PartialEq, Object, Serialize)]
+#[derive(Debug, Clone, PartialEq, Object, edge::WriteJson, Serialize)]
 #[oai(skip_serializing_if_is_none)]
 pub struct Destination {
     /// The kind.

@@ -8,7 +8,7 @@ use poem_openapi::Object;
 use super::list::{kilometres, rating};
 
 /// A hotel with its room types and rate plans.
-#[derive(Debug, Clone, PartialEq, Object)]
+#[derive(Debug, Clone, PartialEq, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub struct HotelProfile {
     /// The id.
@@ -80,7 +80,7 @@ pub struct HotelProfile {
 }
 
 /// A room type: rooms that are sold as equal.
-#[derive(Debug, Clone, PartialEq, Object)]
+#[derive(Debug, Clone, PartialEq, Object, edge::WriteJson)]
 pub struct RoomType {
     /// The id.
     pub id: String,
@@ -97,7 +97,7 @@ pub struct RoomType {
 }
 
 /// A rate plan: the conditions of a stay.
-#[derive(Debug, Clone, PartialEq, Object)]
+#[derive(Debug, Clone, PartialEq, Object, edge::WriteJson)]
 pub struct RatePlan {
     /// The id.
     pub id: String,

@@ -11,7 +11,7 @@ use serde::Serialize;
 use super::{City, Destination};
 
 /// A page of hotels.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub struct HotelList {
     /// The hotels of this page.
@@ -33,7 +33,7 @@ pub struct HotelList {
 }
 
 /// A hotel in a list. If the request has dates, it includes the cheapest offer.
-#[derive(Debug, Clone, PartialEq, Object, Serialize)]
+#[derive(Debug, Clone, PartialEq, Object, edge::WriteJson, Serialize)]
 #[oai(skip_serializing_if_is_none)]
 pub struct HotelItem {
     /// The id.
@@ -80,7 +80,7 @@ pub struct HotelItem {
 }
 
 /// The cheapest offer of a hotel.
-#[derive(Debug, Clone, PartialEq, Object, Serialize)]
+#[derive(Debug, Clone, PartialEq, Object, edge::WriteJson, Serialize)]
 #[oai(skip_serializing_if_is_none)]
 pub struct CheapestOffer {
     /// The id of the room type.
@@ -113,7 +113,7 @@ pub struct CheapestOffer {
 }
 
 /// A room of a combination.
-#[derive(Debug, Clone, PartialEq, Eq, Object, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Object, edge::WriteJson, Serialize)]
 pub struct OtherRoom {
     /// The id of the room type.
     pub room_type_id: String,

@@ -20,7 +20,6 @@ use contracts::search::{
 use domain::{HotelId, StayDates};
 use edge::{ApiError, Caller, Cursor, Cursors, ETag, Json, Limit, Page, Problem, WithETag, WrittenJson};
 use poem_openapi::param::{Header, Query};
-use poem_openapi::types::ToJSON as _;
 use poem_openapi::{OpenApi, Tags};
 use protocol::Variant;
 
@@ -260,7 +259,7 @@ impl Api {
         id::Path(id): id::Path<HotelId>,
     ) -> Result<WithETag<HotelProfile>, ApiError> {
         let hotel = HotelProfile::from(*self.0.call(&caller, GetHotel { hotel: id }).await?);
-        Ok(WithETag { etag: ETag::of_bytes(hotel.to_json_string().as_bytes()), value: hotel })
+        Ok(WithETag { etag: ETag::of_bytes(&edge::json_bytes(&hotel)), value: hotel })
     }
 }
 

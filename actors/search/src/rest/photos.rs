@@ -27,7 +27,7 @@ pub const UPLOAD_BYTES_MAX: usize = FILE_BYTES_MAX / 3 * 4 + 4096;
 pub(super) struct Api(pub Shared);
 
 /// A photo that staff has uploaded.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub(super) struct HotelPhoto {
     /// Its id.
     pub id: String,

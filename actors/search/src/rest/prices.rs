@@ -13,7 +13,7 @@ use super::{Shared, Tag, one};
 pub(super) struct Api(pub Shared);
 
 /// A night at a hotel with its lowest price.
-#[derive(Debug, Clone, PartialEq, Object)]
+#[derive(Debug, Clone, PartialEq, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub struct HotelNight {
     /// The date on which the night begins.

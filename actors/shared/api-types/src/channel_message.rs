@@ -7,7 +7,7 @@ use poem_openapi::{Enum, Object};
 use crate::{Id, Money, Schema, date};
 
 /// The latest message about a portal's booking.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub struct ChannelMessage {
     /// `msg_…`. A later revision has another.
@@ -41,7 +41,7 @@ pub struct ChannelMessage {
 }
 
 /// A value of a portal's booking that was not understood.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 struct ChannelDoubt {
     /// An unknown `status` or `item`, a `figure` that cannot be right, or a `sum` of parts that is not the price.
     kind: ChannelDoubtKind,
@@ -72,7 +72,7 @@ pub enum ChannelMessageStatus {
 }
 
 /// A reason for which a message needs staff.
-#[derive(Default, Object)]
+#[derive(Default, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct ChannelProblem {
     /// In a `clash`, the desk and the portal have changed the same thing. An `invalid` message can only be dismissed. A
@@ -120,7 +120,7 @@ enum ChannelGuestField {
 }
 
 /// A room as one side of a clash has it.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 struct ClashingStay {
     /// The room type.
     room_type_id: Id<RoomTypeId>,

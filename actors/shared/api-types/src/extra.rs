@@ -24,7 +24,7 @@ pub fn extra_choices(text: &str) -> Result<Vec<reservations::ExtraChoice>, ApiEr
 }
 
 /// An extra of an offer or a reservation. One whose quantity has changed during the stay is listed once for each period.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub struct BookedExtra {
     /// The extra.

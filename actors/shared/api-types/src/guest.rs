@@ -25,7 +25,7 @@ pub struct Guest {
 }
 
 /// The guest of a reservation.
-#[derive(Clone, Object, derive_more::Debug)]
+#[derive(Clone, Object, edge::WriteJson, derive_more::Debug)]
 #[oai(skip_serializing_if_is_none)]
 // Personal data must not be logged.
 #[debug("ReservationGuest")]

@@ -94,6 +94,12 @@ impl<T: Documented> ToJSON for Id<T> {
     }
 }
 
+impl<T: Documented> edge::WriteJson for Id<T> {
+    fn write_json(&self, json: &mut Vec<u8>) {
+        edge::write_json::write_text(&self.0, json);
+    }
+}
+
 impl<T: Documented> ParseFromJSON for Id<T> {
     fn parse_from_json(value: Option<Value>) -> ParseResult<Self> {
         let id = value.as_ref().and_then(|value| value.as_str()?.parse().ok());

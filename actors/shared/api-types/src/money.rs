@@ -6,7 +6,7 @@ use serde::Serialize;
 
 // A request takes `domain::Money`, which has the same schema.
 /// An amount of money.
-#[derive(Debug, Clone, PartialEq, Eq, Object, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Object, edge::WriteJson, Serialize)]
 pub struct Money {
     /// The amount in minor units of the currency: `12900` for 129.00 EUR, `129` for 129 JPY.
     // The greatest integer that every JSON parser reads exactly.
@@ -18,7 +18,7 @@ pub struct Money {
 }
 
 /// An amount of money that can be negative.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct Balance {
     /// In minor units of the currency. Positive if the guest owes it, and negative if it is owed to the guest.
     pub amount: i64,

@@ -6,7 +6,7 @@ use poem_openapi::Object;
 use serde::Serialize;
 
 /// A tax that guests pay at the hotel. It is not part of the total.
-#[derive(Debug, Clone, PartialEq, Eq, Object, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Object, edge::WriteJson, Serialize)]
 pub struct TaxAtHotel {
     /// The name, as shown to guests.
     pub name: String,

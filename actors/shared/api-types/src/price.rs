@@ -6,7 +6,7 @@ use poem_openapi::Object;
 use crate::{Id, Schema};
 
 /// The price of one night for all rooms.
-#[derive(Debug, Clone, PartialEq, Eq, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Object, edge::WriteJson)]
 pub struct Nightly {
     /// The date on which the night begins.
     pub date: edge::Date,
@@ -18,7 +18,7 @@ pub struct Nightly {
 }
 
 /// A tax or fee.
-#[derive(Debug, Clone, PartialEq, Object)]
+#[derive(Debug, Clone, PartialEq, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub struct Tax {
     /// The name, as shown to guests.

@@ -6,7 +6,7 @@ use poem_openapi::Object;
 use crate::Id;
 
 /// The restrictions that the calendar has for one rate plan on a day, in addition to those of the room type.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub struct RatePlanRestriction {
     /// The rate plan.

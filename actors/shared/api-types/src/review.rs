@@ -7,7 +7,7 @@ use poem_openapi::{Enum, Object};
 use crate::Id;
 
 /// The review of a stay.
-#[derive(Debug, Clone, PartialEq, Object)]
+#[derive(Debug, Clone, PartialEq, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub struct Review {
     /// The id.
@@ -47,7 +47,7 @@ pub enum ReviewStatus {
 }
 
 /// A hotel's answer to a review.
-#[derive(Debug, Clone, PartialEq, Object)]
+#[derive(Debug, Clone, PartialEq, Object, edge::WriteJson)]
 pub struct ReviewAnswer {
     /// The text.
     pub text: String,

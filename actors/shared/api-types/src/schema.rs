@@ -131,6 +131,8 @@ impl<T: Input + Send + Sync, const USE: u8> ToJSON for Schema<T, USE> {
     }
 }
 
+impl<T: Input + Send + Sync, const USE: u8> edge::WriteJson for Schema<T, USE> {}
+
 impl<T: Input + Send + Sync, const USE: u8> ParseFromJSON for Schema<T, USE> {
     fn parse_from_json(value: Option<Value>) -> ParseResult<Self> {
         input::read::<T>(&value.unwrap_or_default())

@@ -7,7 +7,7 @@ use protocol::Timestamp;
 use crate::Id;
 
 /// An event in the history of a resource.
-#[derive(Debug, Clone, PartialEq, Eq, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Object, edge::WriteJson)]
 pub struct TimelineEntry {
     /// The time of the event.
     pub at: edge::Instant,

@@ -8,7 +8,7 @@ use poem_openapi::Object;
 use crate::{PersonalData, Records, Result};
 
 /// An enquiry in an export.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 pub(crate) struct ExportedEnquiry {
     /// `enq_…`
     id: String,

@@ -46,7 +46,7 @@ impl std::fmt::Display for Obstacle {
 }
 
 /// The result of an erasure.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(rename = "PrivacyErasure")]
 pub struct Erased {
     /// Whether an account was closed

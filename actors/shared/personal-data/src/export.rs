@@ -20,7 +20,7 @@ use crate::people::own_registrations;
 use crate::{PersonalData, Records, Result};
 
 /// The personal data of one person.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 #[oai(rename = "PrivacyExport", skip_serializing_if_is_none)]
 pub struct Export {
     /// The account with this address. Absent for the managers of hotels
@@ -48,7 +48,7 @@ pub struct Export {
 }
 
 /// A message from a portal in an export.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 struct ExportedMessage {
     /// The hotel
     hotel_id: String,
@@ -59,7 +59,7 @@ struct ExportedMessage {
 }
 
 /// An account in an export.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct ExportedAccount {
     /// `usr_…`
@@ -85,7 +85,7 @@ struct ExportedAccount {
 }
 
 /// A guest record in an export.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct ExportedGuest {
     /// `gst_…`
@@ -103,7 +103,7 @@ struct ExportedGuest {
 }
 
 /// A guest's part of another person's reservation in an export.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct ExportedRooms {
     /// `rsv_…`
@@ -119,7 +119,7 @@ struct ExportedRooms {
 }
 
 /// A reservation in an export.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct ExportedReservation {
     /// `rsv_…`
@@ -179,7 +179,7 @@ struct ExportedReservation {
 }
 
 /// A room of a reservation in an export.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct ExportedStay {
     /// The name of the room type
@@ -197,7 +197,7 @@ struct ExportedStay {
 }
 
 /// A payment in an export.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct ExportedPayment {
     /// `pay_…`

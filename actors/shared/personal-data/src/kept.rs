@@ -7,7 +7,7 @@ use poem_openapi::{Enum, Object};
 use crate::Records;
 
 /// Data that an erasure leaves.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(rename = "PrivacyKept", skip_serializing_if_is_none)]
 pub struct Kept {
     /// Its kind

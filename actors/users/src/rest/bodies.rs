@@ -22,7 +22,7 @@ pub(super) struct UserCreate {
 }
 
 /// The result of a registration. It does not reveal whether the address had an account.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 pub(super) struct Registration {
     /// The email address
     pub email: String,
@@ -31,7 +31,7 @@ pub(super) struct Registration {
 }
 
 /// An account.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub(super) struct User {
     /// `usr_…`

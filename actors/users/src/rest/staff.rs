@@ -28,7 +28,7 @@ struct StaffMemberUpdate {
 }
 
 /// A member of staff.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 struct StaffMember {
     /// The user
     user_id: Id<UserId>,
@@ -43,7 +43,7 @@ struct StaffMember {
 }
 
 /// The name that a hotel keeps for a colleague.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 struct StaffName {
     /// The user, as in the member `by` of postings
     user_id: Id<UserId>,
@@ -60,7 +60,7 @@ struct StaffNameCreate {
 }
 
 /// An invitation to the staff of a hotel.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 struct Invitation {
     /// The email address
     email: String,
@@ -71,7 +71,7 @@ struct Invitation {
 }
 
 /// The staff of a hotel.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 struct Staff {
     /// By name, without administrators and the staff of all hotels
     members: Vec<StaffMember>,

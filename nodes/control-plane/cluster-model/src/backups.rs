@@ -5,7 +5,7 @@ use poem_openapi::{Enum, Object};
 use serde::{Deserialize, Serialize};
 
 /// An encrypted archive of all groups at one point in time, on the disk of a node.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "Backup", skip_serializing_if_is_none)]
 pub struct BackupResponse {
     /// Its id, and the name of its file (`….backup`) in the directory `backups` of the node
@@ -45,7 +45,7 @@ pub enum BackupState {
 }
 
 /// The state of scheduled backups.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "BackupStatus", skip_serializing_if_is_none)]
 pub struct BackupStatusResponse {
     /// The node that makes them

@@ -5,7 +5,7 @@ use poem_openapi::Object;
 use serde::{Deserialize, Serialize};
 
 /// The result of a check
-#[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "ClusterCheck", skip_serializing_if_is_none)]
 pub struct CheckResult {
     /// Violated invariants, damaged replicas, and differences between replicas, one line each
@@ -37,7 +37,7 @@ pub struct CheckResult {
 }
 
 /// The result of the last check of a group. Small groups are checked daily, and large ones at least every 30 days
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "GroupCheck")]
 pub struct LastCheckResponse {
     /// When it ended

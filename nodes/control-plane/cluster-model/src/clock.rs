@@ -4,7 +4,7 @@ use poem_openapi::Object;
 use serde::{Deserialize, Serialize};
 
 /// The result of confirming a node's clock.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object, edge::WriteJson)]
 pub struct ConfirmedClock {
     /// The node.
     pub node: String,
@@ -17,7 +17,7 @@ pub struct ConfirmedClock {
 }
 
 /// A group whose clock was set back.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object, edge::WriteJson)]
 pub struct ResetGroup {
     /// `reservations/0`.
     pub group: String,

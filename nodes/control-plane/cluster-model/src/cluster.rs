@@ -13,7 +13,7 @@ use crate::rebalance::BalancingResponse;
 use crate::services::PlacementResponse;
 
 /// The state of the whole cluster.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "Cluster", skip_serializing_if_is_none)]
 pub struct ClusterResponse {
     /// Its name
@@ -71,7 +71,7 @@ pub enum ClusterState {
 }
 
 /// The leader of a group changed.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object, edge::WriteJson)]
 pub struct LeaderResponse {
     /// `reservations/0`
     pub group: String,

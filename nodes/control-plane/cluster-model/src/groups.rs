@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use crate::check::LastCheckResponse;
 
 /// A group.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "ClusterGroup", skip_serializing_if_is_none)]
 pub struct GroupResponse {
     /// `reservations/0`
@@ -65,7 +65,7 @@ pub enum GroupState {
 }
 
 /// A replica.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "Replica")]
 pub struct ReplicaResponse {
     /// Its node
@@ -98,7 +98,7 @@ pub enum ReplicaRole {
 }
 
 /// An event or effect that failed permanently.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "ParkedRow")]
 pub struct ParkedResponse {
     /// Row number within the group's outbox
@@ -108,7 +108,7 @@ pub struct ParkedResponse {
 }
 
 /// The action to take on a parked row.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "ParkedRowRelease")]
 pub struct Release {
     /// The action

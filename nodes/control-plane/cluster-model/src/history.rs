@@ -5,7 +5,7 @@ use poem_openapi::Object;
 use serde::{Deserialize, Serialize};
 
 /// The last hours of all nodes.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "ClusterHistory")]
 pub struct HistoryResponse {
     /// Seconds that one sample is for
@@ -15,7 +15,7 @@ pub struct HistoryResponse {
 }
 
 /// The last hours of a node.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "NodeHistory")]
 pub struct NodeHistoryResponse {
     /// Its name
@@ -25,7 +25,7 @@ pub struct NodeHistoryResponse {
 }
 
 /// A node's measurements over a few seconds.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "NodeSample", skip_serializing_if_is_none)]
 pub struct SampleResponse {
     /// When these seconds began

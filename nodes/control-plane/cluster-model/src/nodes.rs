@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use crate::moves::MoveResponse;
 
 /// A node.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "ClusterNode", skip_serializing_if_is_none)]
 pub struct NodeResponse {
     /// Its name
@@ -71,7 +71,7 @@ pub struct EmptyNode {
 }
 
 /// A group that is left without a majority, or without a spare replica: one more failure would stop it.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "GroupAtRisk")]
 pub struct GroupAtRiskResponse {
     /// `reservations/0`
@@ -85,7 +85,7 @@ pub struct GroupAtRiskResponse {
 }
 
 /// The result of draining or decommissioning a node, or of a dry run.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "NodeDrainResult")]
 pub struct NodeWork {
     /// The node
@@ -107,7 +107,7 @@ pub struct NodeWork {
 }
 
 /// A planned move.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "PlannedMove")]
 pub struct StepResponse {
     /// `reservations/0`
@@ -123,7 +123,7 @@ pub struct StepResponse {
 }
 
 /// A replica that remains on a drained node.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "RemainingReplica")]
 pub struct RemainingReplicaResponse {
     /// `reservations/0`

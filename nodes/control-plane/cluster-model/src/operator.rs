@@ -16,7 +16,7 @@ pub struct OperatorSignIn {
 }
 
 /// A token for reading the cluster and for recovering groups.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "ClusterToken")]
 pub struct OperatorToken {
     /// The value for `Authorization: Bearer …`

@@ -4,7 +4,7 @@ use poem_openapi::Object;
 use serde::{Deserialize, Serialize};
 
 /// Groups have lost their majority.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "ClusterOutage")]
 pub struct OutageResponse {
     /// The groups without a majority, in the order in which they would be recovered
@@ -21,7 +21,7 @@ pub struct OutageResponse {
 }
 
 /// A group without a majority.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "LostGroup", skip_serializing_if_is_none)]
 pub struct LostGroupResponse {
     /// `reservations/0`

@@ -5,7 +5,7 @@ use poem_openapi::{Enum, Object};
 use serde::{Deserialize, Serialize};
 
 /// A mail, a call to the bank or a message that waits or has failed.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "OutboxRow", skip_serializing_if_is_none)]
 pub struct OutboxRowResponse {
     /// Its group: `reservations/0`

@@ -8,7 +8,7 @@ use crate::moves::MoveResponse;
 use crate::nodes::StepResponse;
 
 /// The result of a rebalance, or of a dry run.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "ClusterRebalanceResult")]
 pub struct RebalanceResponse {
     /// Whether this is a dry run: nothing was started
@@ -22,7 +22,7 @@ pub struct RebalanceResponse {
 }
 
 /// The effect of a plan on a node.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "PlannedNodeLoad")]
 pub struct PlannedLoadResponse {
     /// The node's name
@@ -34,7 +34,7 @@ pub struct PlannedLoadResponse {
 }
 
 /// The load of a node.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "NodeLoad")]
 pub struct NodeLoadResponse {
     /// CPU use of its process, in cores
@@ -61,7 +61,7 @@ impl From<PlannedLoad> for PlannedLoadResponse {
 }
 
 /// The status of automatic balancing.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "ClusterBalancing", skip_serializing_if_is_none)]
 pub struct BalancingResponse {
     /// Whether it makes moves

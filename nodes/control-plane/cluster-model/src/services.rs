@@ -9,7 +9,7 @@ use crate::nodes::{GroupAtRiskResponse, StepResponse};
 use crate::settings::PlacementViolationResponse;
 
 /// The nodes that an operator has chosen for a service.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "ServicePlacement")]
 pub struct PlacementResponse {
     /// `pdf`
@@ -50,7 +50,7 @@ pub struct PlacementUpdate {
 }
 
 /// The result of placing a service, or of a dry run.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "ServicePlacementChange")]
 pub struct PlacementChange {
     /// Whether this is a dry run: nothing was changed
@@ -82,7 +82,7 @@ pub struct ServiceMove {
 }
 
 /// The moves of a service's groups.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "ServiceMoveResult")]
 pub struct ServiceMoves {
     /// The moves that were created; empty if no group has to move

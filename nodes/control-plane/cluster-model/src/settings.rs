@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::nodes::{GroupAtRiskResponse, StepResponse};
 
 /// The settings of the cluster.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "ClusterSettings")]
 pub struct SettingsResponse {
     /// The replicas of a node that is down for this long are replaced on other nodes, in seconds
@@ -17,7 +17,7 @@ pub struct SettingsResponse {
 }
 
 /// The settings of a service.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "ServiceSettings")]
 pub struct ServiceResponse {
     /// `reservations`
@@ -79,7 +79,7 @@ pub struct ConfigureService {
 }
 
 /// The result of changing the settings, or of a dry run.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "ClusterSettingsChange")]
 pub struct Configured {
     /// Whether this is a dry run: nothing was changed
@@ -95,7 +95,7 @@ pub struct Configured {
 }
 
 /// A setting that changes.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "SettingChange")]
 pub struct ChangeResponse {
     /// `services.pdf.replicas`
@@ -111,7 +111,7 @@ pub struct ChangeResponse {
 }
 
 /// A replica that violates a placement rule.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "PlacementViolation")]
 pub struct PlacementViolationResponse {
     /// `reservations/0`

@@ -5,7 +5,7 @@ use poem_openapi::{Enum, Object};
 use serde::{Deserialize, Serialize};
 
 /// The rules that the cluster runs, and the upgrade in progress.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "ClusterUpgrade", skip_serializing_if_is_none)]
 pub struct UpgradeResponse {
     /// State
@@ -46,7 +46,7 @@ pub enum UpgradeState {
 }
 
 /// The rules that the groups of a service run.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "ActiveRules", skip_serializing_if_is_none)]
 pub struct ActiveRulesResponse {
     /// `reservations`
@@ -59,7 +59,7 @@ pub struct ActiveRulesResponse {
 }
 
 /// The program that a node runs, or ran last.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "NodeProgram")]
 pub struct NodeProgramResponse {
     /// The node's name
@@ -85,7 +85,7 @@ pub struct ServiceRules {
 }
 
 /// A completed upgrade.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "LastUpgrade", skip_serializing_if_is_none)]
 pub struct LastUpgradeResponse {
     /// The release before it
@@ -122,7 +122,7 @@ pub struct BeginUpgrade {
 }
 
 /// The result of beginning an upgrade, or of a dry run.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "ClusterUpgradePlan", skip_serializing_if_is_none)]
 pub struct UpgradePlan {
     /// Whether this is a dry run: nothing was changed

@@ -4,7 +4,7 @@ use poem_openapi::Object;
 use serde::{Deserialize, Serialize};
 
 /// The progress of removing erased data from the disks
-#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize, Object, edge::WriteJson)]
 #[oai(rename = "ClusterVacuum")]
 pub struct VacuumProgress {
     /// Nodes that are at work. Repeat the request until there are none

@@ -30,6 +30,7 @@ use crate::caller::{Caller, Deadline, RequestContext, RequestId};
 use crate::client_address::ClientAddress;
 use crate::error::ApiError;
 use crate::metrics::{InFlight, RouteMetrics};
+use crate::payload::HEADERS;
 use crate::problem::{Problem, ProblemJson, problem_types};
 
 const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
@@ -40,8 +41,6 @@ const TRACE_RESPONSE: HeaderName = HeaderName::from_static("traceresponse");
 const REQUEST_ID_CHARS_MAX: usize = 64;
 /// The part of [`Settings::shutdown`] after which requests in progress get a 503. The rest is for sending it.
 const SHUTDOWN_PART: f64 = 0.75;
-/// The number of headers that the middleware adds to a response of an API, and some more.
-pub(crate) const HEADERS: usize = 20;
 /// The factor of the deadline for requests whose body may be larger.
 const LARGE_BODY_DEADLINE_FACTOR: u32 = 10;
 
@@ -295,7 +294,8 @@ impl<E: Endpoint<Output = Response>> Endpoint for Middleware<E> {
         let mut response = self.error_body(response, &request_id, &error_format);
 
         // Most responses get about this many headers here: the table grows once.
-        response.headers_mut().reserve(HEADERS);
+        let headers = response.headers_mut();
+        headers.reserve(HEADERS.saturating_sub(headers.len()));
         negotiation::apply_if_none_match(&mut response, &conditions);
         if api {
             headers::default_to_private(&mut response);

@@ -26,7 +26,7 @@ pub enum Tag {
 }
 
 /// A note.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct Note {
     /// Its id.
     pub id: String,
@@ -77,7 +77,7 @@ pub struct NoteCreate {
 }
 
 /// A frame.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct FrameChange {
     /// Its width.
     pub width: Option<u8>,
@@ -87,7 +87,7 @@ pub struct FrameChange {
 }
 
 /// Changes to the wall.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct WallChange {
     /// Its name.
     pub name: Option<String>,
@@ -101,7 +101,7 @@ pub struct WallChange {
 }
 
 /// How a change was read.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct WallChanged {
     /// As Rust shows it.
     pub change: String,

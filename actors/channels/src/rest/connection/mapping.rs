@@ -39,7 +39,7 @@ pub(super) fn check_ids(mapping: &Mapping, hotel: &Hotel) -> Result<(), Faults> 
 }
 
 /// The values that a mapping sends.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 pub(super) struct ChannelPreview {
     /// The stored mapping, or else a suggestion.
     mapping: Schema<Mapping>,
@@ -53,7 +53,7 @@ pub(super) struct ChannelPreview {
 }
 
 /// The outcome of importing the channel manager's current and future bookings.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 struct ChannelPreviewBookings {
     /// Those that the hotel does not have yet.
     new_count: u32,
@@ -68,7 +68,7 @@ struct ChannelPreviewBookings {
 }
 
 /// A portal's booking, and an import that may be the same.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 struct ChannelPreviewPair {
     /// The portal.
     channel: String,
@@ -96,7 +96,7 @@ impl From<BookingPreview> for ChannelPreviewBookings {
 }
 
 /// The calendar of a room at the channel manager.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 struct ChannelPreviewRoom {
     /// The room at the channel manager.
     external_id: String,
@@ -107,7 +107,7 @@ struct ChannelPreviewRoom {
 }
 
 /// A night of a room at the channel manager.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 struct ChannelPreviewNight {
     /// The date on which the night begins.
     date: Date,
@@ -126,7 +126,7 @@ struct ChannelPreviewNight {
 }
 
 /// The price of a rate for one night.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 struct ChannelPreviewRate {
     /// The rate at the channel manager.
     external_id: String,
@@ -135,7 +135,7 @@ struct ChannelPreviewRate {
 }
 
 /// A way in which the channel manager's offers differ from the hotel's own.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct ChannelPreviewNote {
     /// Of the room: `other_currency` (no price is sent), `fewer_units`, `shared` (other rooms have its room type, and the preview

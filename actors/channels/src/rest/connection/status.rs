@@ -9,7 +9,7 @@ use edge::{Date, Instant};
 use poem_openapi::Object;
 
 /// A hotel's connection to a channel manager.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub(super) struct ChannelConnection {
     /// Its stage.
@@ -43,7 +43,7 @@ pub(super) struct ChannelConnection {
 }
 
 /// A hotel at the channel manager.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct ChannelListing {
     /// Its id there.
@@ -57,7 +57,7 @@ struct ChannelListing {
 }
 
 /// A room type at the channel manager.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 struct ChannelListingRoom {
     /// Its id there.
     external_id: String,
@@ -68,7 +68,7 @@ struct ChannelListingRoom {
 }
 
 /// A rate of a room at the channel manager.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct ChannelListingRate {
     /// Its id within the room.
@@ -80,7 +80,7 @@ struct ChannelListingRate {
 }
 
 /// The reason why exchanges fail. They are retried.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 struct ChannelFailure {
     /// The cause.
     kind: Schema<FailureKind>,
@@ -91,7 +91,7 @@ struct ChannelFailure {
 }
 
 /// A value at the channel manager that was not as expected.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct ChannelDifference {
     /// Its subject. Staff has to handle `booking_gone`, `booking_unreadable` and `refused`; the others are corrected.

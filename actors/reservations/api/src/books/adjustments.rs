@@ -14,7 +14,7 @@ use crate::{Shared, Tag};
 pub(crate) struct Api(pub Shared);
 
 /// A posting by which staff has lowered a price, taken something back or paid money out.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct Adjustment {
     /// The business date of the posting.

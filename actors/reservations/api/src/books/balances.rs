@@ -13,7 +13,7 @@ use crate::{Shared, Tag};
 pub(crate) struct Api(pub Shared);
 
 /// The balances of all accounts at the end of a day. They add up to zero.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 struct TrialBalance {
     /// The requested day, or the open day if that is earlier.
     date: edge::Date,
@@ -26,7 +26,7 @@ struct TrialBalance {
 }
 
 /// The balance of a reservation, a company or a portal.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct LedgerBalance {
     /// In the ledgers `deposits` and `guests`.

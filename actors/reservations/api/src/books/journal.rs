@@ -24,7 +24,7 @@ const RECENT_DAYS: i32 = 31;
 pub(crate) struct Api(pub Shared);
 
 /// An entry of the journal. Its postings add up to zero.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct JournalEntry {
     /// It is the same in each response and file.
@@ -46,7 +46,7 @@ struct JournalEntry {
 }
 
 /// The state of a hotel's books.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 struct Books {
     /// The currency of all their amounts (ISO 4217).
     currency: String,
@@ -61,7 +61,7 @@ struct Books {
 }
 
 /// A day whose entries never change.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 struct ClosedDay {
     /// The business day.
     date: edge::Date,

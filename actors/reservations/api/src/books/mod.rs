@@ -13,7 +13,7 @@ use poem_openapi::Object;
 pub use self::files::InvoiceWriter;
 
 /// An amount on an account: one side of an entry, or a balance.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct JournalPosting {
     /// Such as `revenue:rooms`, `tax:vat:7`, `deposits`, `guests` or `cash`. The guide Books lists them.

@@ -26,7 +26,7 @@ enum CompanyEntryKind {
 }
 
 /// An entry of a company's account.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub(super) struct CompanyEntry {
     /// Counts the entries of the account, from 1.
@@ -70,7 +70,7 @@ pub(super) struct CompanyEntry {
 }
 
 /// The part of a payment or a write-off that settles another entry.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct CompanyAllocation {
     /// The other entry.
@@ -82,7 +82,7 @@ struct CompanyAllocation {
 }
 
 /// The open amounts of invoices by the days since they were due.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 struct OpenAmounts {
     /// Due today or later.
     not_due: Money,
@@ -101,7 +101,7 @@ struct OpenAmounts {
 }
 
 /// The present state of a company's account.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 pub(super) struct CompanyAccount {
     /// The local date today.
     date: edge::Date,
@@ -120,7 +120,7 @@ pub(super) struct CompanyAccount {
 }
 
 /// The amounts between the hotel and a portal or an agent for one reservation.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 struct CompanyReservationItem {
     /// The reservation.
     reservation_id: Id<ReservationId>,
@@ -141,7 +141,7 @@ impl CompanyReservationItem {
 }
 
 /// The charges of a reservation that are on no invoice.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 struct UninvoicedReservation {
     /// The reservation.
     reservation_id: Id<ReservationId>,
@@ -154,7 +154,7 @@ struct UninvoicedReservation {
 }
 
 /// The open items of all companies of a hotel.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 pub(super) struct ReceivablesReport {
     /// The local date today.
     date: edge::Date,
@@ -165,7 +165,7 @@ pub(super) struct ReceivablesReport {
 }
 
 /// The open items of one company.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 struct CompanyReceivables {
     /// The company.
     company_id: Id<CompanyId>,
@@ -176,7 +176,7 @@ struct CompanyReceivables {
 }
 
 /// The entries of an account in a period.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 pub(super) struct CompanyStatement {
     /// The first date.
     from: edge::Date,
@@ -191,7 +191,7 @@ pub(super) struct CompanyStatement {
 }
 
 /// The room nights of a period that a company's guests have stayed.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 pub(super) struct CompanyCommission {
     /// The first night.
     from: edge::Date,
@@ -208,7 +208,7 @@ pub(super) struct CompanyCommission {
 }
 
 /// The room nights of one reservation in a period.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 struct ReservationCommission {
     /// The reservation.
     reservation_id: Id<ReservationId>,

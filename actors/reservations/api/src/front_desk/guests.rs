@@ -32,7 +32,7 @@ struct GuestBody {
 }
 
 /// A guest in a list.
-#[derive(Default, Object)]
+#[derive(Default, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct GuestItem {
     /// `gue_…`

@@ -9,7 +9,7 @@ use protocol::Timestamp;
 use super::messages::ReservationMessage;
 
 /// An entry in the history of a reservation.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub(super) struct HistoryEntry {
     /// When it happened.

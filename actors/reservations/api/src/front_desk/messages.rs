@@ -43,7 +43,7 @@ enum ReservationMessageStatus {
 }
 
 /// An email that staff has written.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub(super) struct ReservationMessage {
     /// Identifies it within the reservation.

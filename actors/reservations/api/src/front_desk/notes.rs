@@ -23,7 +23,7 @@ struct NoteCreate {
 }
 
 /// A note for colleagues.
-#[derive(Clone, Object)]
+#[derive(Clone, Object, edge::WriteJson)]
 struct ReservationNote {
     /// Identifies it within the reservation.
     id: String,
@@ -45,7 +45,7 @@ impl ReservationNote {
 }
 
 /// A note about a guest.
-#[derive(Clone, Object)]
+#[derive(Clone, Object, edge::WriteJson)]
 struct GuestNote {
     /// Identifies it among the notes about the guest.
     id: String,

@@ -16,7 +16,7 @@ use crate::{Shared, Tag};
 pub(crate) struct Api(pub Shared);
 
 /// A stay in the guest register.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 #[oai(rename = "RegisterEntry", skip_serializing_if_is_none)]
 struct Entry {
     /// The reservation.

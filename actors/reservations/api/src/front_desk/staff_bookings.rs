@@ -109,7 +109,7 @@ pub(super) struct DeskReservationCreate {
 }
 
 /// A change of a calendar that was made.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 struct CalendarChange {
     /// Counts the changes of the hotel.
     change_number: u32,

@@ -16,7 +16,7 @@ use crate::{Shared, Tag};
 pub(crate) struct Api(pub Shared);
 
 /// One room of a reservation, in a list of the hotel. The members after `guest_name` need `reservations:read`.
-#[derive(Clone, Object)]
+#[derive(Clone, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct HotelStay {
     /// `sty_…`

@@ -22,7 +22,7 @@ const AMOUNTS_MAX: usize = 2_000_000;
 pub(crate) struct Api(pub Shared);
 
 /// The availability, rates and restrictions of a hotel.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 struct Ari {
     /// The currency of all amounts.
     currency: String,
@@ -33,7 +33,7 @@ struct Ari {
 }
 
 /// A night of a rate plan.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct AriNight {
     /// The date on which the night begins.
@@ -60,7 +60,7 @@ struct AriNight {
 }
 
 /// A rule of a rate plan that amounts by night cannot express.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 struct InexpressibleRule {
     /// The room type.
     room_type_id: Id<RoomTypeId>,

@@ -15,7 +15,7 @@ use crate::{Shared, Tag};
 pub(crate) struct Api(pub Shared);
 
 /// A price of a rate plan.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct NightPrice {
     /// The rate plan.
     pub rate_plan_id: Id<RatePlanId>,
@@ -24,7 +24,7 @@ pub struct NightPrice {
 }
 
 /// A night of a room type.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct CalendarNight {
     /// The date on which the night begins.
     pub date: edge::Date,
@@ -54,7 +54,7 @@ pub struct CalendarNight {
 }
 
 /// The nights of a room type.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 struct RoomTypeCalendar {
     /// The room type.
     room_type_id: Id<RoomTypeId>,
@@ -63,7 +63,7 @@ struct RoomTypeCalendar {
 }
 
 /// How much an update of calendars changes. Nights that have its values already do not count.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 struct CalendarUpdateResult {
     /// The number of dates on which any value changes.
     night_count: u32,

@@ -37,7 +37,7 @@ pub enum ImportStatus {
 }
 
 /// The result of an item.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub struct ImportResult {
     /// The number of the item, from 1: its position in the array, or its line.
@@ -55,7 +55,7 @@ pub struct ImportResult {
 }
 
 /// Why an item failed: the problem that a request for it alone would have returned.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct ImportProblem {
     /// The type of problem, as a relative URI.
     #[oai(rename = "type")]
@@ -72,7 +72,7 @@ pub struct ImportProblem {
 }
 
 /// An invalid field.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct ImportFault {
     /// A JSON pointer into the item.
     pub pointer: String,
@@ -100,7 +100,7 @@ impl From<Problem> for ImportProblem {
 }
 
 /// The results of all items.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct ImportResults {
     /// In the order of the request, without empty lines.
     pub items: Vec<ImportResult>,

@@ -26,7 +26,7 @@ use super::warnings::{HotelWarning, location_warnings};
 use crate::{Shared, Tag};
 
 /// A hotel.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(rename = "Hotel", skip_serializing_if_is_none)]
 struct HotelResponse {
     #[oai(flatten)]

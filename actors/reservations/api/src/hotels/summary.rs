@@ -6,7 +6,7 @@ use domain::HotelId;
 use poem_openapi::Object;
 
 /// A hotel without its settings.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 #[oai(rename = "HotelSummary")]
 pub(super) struct HotelSummaryResponse {
     /// `htl_…`

@@ -6,7 +6,7 @@ use domain::{Currency, ReservationId};
 use poem_openapi::Object;
 
 /// The reservations that would get other taxes.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub(super) struct TaxChangePreview {
     /// Their number.
     count: u32,
@@ -19,7 +19,7 @@ pub(super) struct TaxChangePreview {
 }
 
 /// A reservation that would get other taxes.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 struct TaxChangeReservation {
     /// Its id.
     reservation_id: Id<ReservationId>,
@@ -46,7 +46,7 @@ impl TaxChangePreview {
 }
 
 /// The progress of the latest change of a hotel's taxes.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub(super) struct TaxChange {
     /// The number of reservations that have got other taxes.
     changed_count: u32,

@@ -5,7 +5,7 @@ use gazetteer::{Cities, Whereabouts};
 use poem_openapi::Object;
 
 /// A value that was accepted, but is probably wrong.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct HotelWarning {
     /// A JSON pointer to the member: `/city`, `/country` or `/time_zone`.
     pub pointer: String,

@@ -58,7 +58,7 @@ enum InvoiceKind {
 }
 
 /// An invoice, or the credit note that cancels one. Only `open` and `credit_note_id` ever change.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub(crate) struct Invoice {
     /// `inv_…`
@@ -123,7 +123,7 @@ pub(crate) struct Invoice {
 }
 
 /// Equal charges at one rate of VAT.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct InvoiceLine {
     /// As on the document.
@@ -149,7 +149,7 @@ struct InvoiceLine {
 }
 
 /// A payment, or the part of one, that an invoice settles.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 struct InvoicePayment {
     /// The date of its posting.
     date: edge::Date,
@@ -160,7 +160,7 @@ struct InvoicePayment {
 }
 
 /// The VAT at one rate.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct InvoiceVat {
     /// The hotel's name for it; absent without a rate.

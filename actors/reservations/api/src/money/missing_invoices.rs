@@ -13,14 +13,14 @@ use crate::{Shared, Tag};
 pub(crate) struct Api(pub Shared);
 
 /// The charges of a reservation that are on no valid invoice.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 struct UninvoicedCharges {
     /// The booker and the guests who have any. The charges of a company are invoiced on its account.
     payers: Vec<UninvoicedPayer>,
 }
 
 /// The charges of one payer that are on no valid invoice.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct UninvoicedPayer {
     /// The payer.

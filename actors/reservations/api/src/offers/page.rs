@@ -69,3 +69,13 @@ impl ToJSON for OfferPage {
         Some(page)
     }
 }
+
+impl edge::WriteJson for OfferPage {
+    fn write_json(&self, json: &mut Vec<u8>) {
+        if self.unavailable.is_none() && !self.needs_card {
+            return self.page.write_json(json);
+        }
+        // The further members are rare, and are sorted among those of the page.
+        self.to_json().write_json(json);
+    }
+}

@@ -9,7 +9,7 @@ use domain::{Currency, Percent};
 use poem_openapi::Object;
 
 /// The members that a day and a period have in common.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 struct Figures {
     /// The inventory, without rooms that are out of order.
     rooms_available: i64,
@@ -64,7 +64,7 @@ impl Figures {
 }
 
 /// The figures of a date. Revenue is without taxes, and after discounts.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 pub(super) struct PerformanceDay {
     /// The date on which the night begins.
     date: edge::Date,
@@ -88,7 +88,7 @@ impl PerformanceDay {
 }
 
 /// The sums of a period, and of the same dates a year before.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 pub(super) struct ReportSummary {
     /// The currency of all amounts.
     currency: String,
@@ -109,7 +109,7 @@ impl ReportSummary {
 }
 
 /// The sums of a period. Revenue is without taxes, and after discounts.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 struct ReportPeriod {
     #[oai(flatten)]
     figures: Figures,
@@ -130,7 +130,7 @@ struct ReportPeriod {
 }
 
 /// The room nights of one room type.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 struct ReportRoomType {
     /// The name under which they were booked.
     room_type_name: String,
@@ -147,7 +147,7 @@ struct ReportRoomType {
 }
 
 /// The room nights of one source.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 struct ReportSource {
     /// `website`, `front_desk`, `partner`, `import`, or the name of a channel.
     source: String,
@@ -164,7 +164,7 @@ struct ReportSource {
 }
 
 /// The sum of a tax at one rate. Refunds can make it negative.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 struct ReportTax {
     /// The kind of tax. Service charges are revenue.
     kind: String,
@@ -180,7 +180,7 @@ struct ReportTax {
 }
 
 /// The sum of a tourist tax. Its nights are those of persons. Corrections of closed days can make any figure negative.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 struct ReportTouristTax {
     /// The name that most of its charges have.
     name: String,
@@ -197,7 +197,7 @@ struct ReportTouristTax {
 }
 
 /// The money that came in one way.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 struct ReportPayments {
     /// `card`, `cash`, `card_terminal`, `bank_transfer` or `paid_elsewhere`.
     payment_method: String,
@@ -208,7 +208,7 @@ struct ReportPayments {
 }
 
 /// The guests from one country.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 struct ReportCountry {
     /// Absent if it is not known.
     #[oai(skip_serializing_if_is_none)]

@@ -46,7 +46,7 @@ struct StayCancel {
 }
 
 /// A change of the stay, and its cost.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(rename = "StayChange", skip_serializing_if_is_none)]
 pub struct StayChangeResponse {
     /// `preview` for a dry run; `awaiting_payment` while the rooms of both stays are held; `done` when the reservation has the new

@@ -18,7 +18,7 @@ use crate::{Shared, Tag};
 pub(crate) struct Api(pub Shared);
 
 /// A guest's request for rooms. It reserves nothing, and its email address is not proven.
-#[derive(Clone, Object)]
+#[derive(Clone, Object, edge::WriteJson)]
 struct Enquiry {
     /// `enq_…`
     id: Id<EnquiryId>,

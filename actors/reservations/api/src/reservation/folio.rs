@@ -8,7 +8,7 @@ use guest_texts::Locale;
 use poem_openapi::{Enum, Object};
 
 /// The account of a reservation.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct Folio {
     /// In the order of their posting. Lines are only appended: a correction is a line that reverses another.
     pub lines: Vec<FolioLine>,
@@ -23,7 +23,7 @@ pub struct Folio {
 }
 
 /// One payer's part of a folio.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct FolioPayer {
     /// The payer.
     pub payer: Schema<Payer>,
@@ -32,7 +32,7 @@ pub struct FolioPayer {
 }
 
 /// The payers of new charges. A `guest` is the guest of the charge's stay; the booker then pays the charges without a stay.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct FolioRouting {
     /// Nights with the taxes in their price. Fees and discounts go to the payer of the nights that they concern.
     pub room_charges: Schema<RoutingPayer>,
@@ -59,7 +59,7 @@ pub enum FolioLineKind {
 }
 
 /// A line of a folio.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub struct FolioLine {
     /// Counts the lines, from 1.
@@ -116,7 +116,7 @@ pub struct FolioLine {
 }
 
 /// The share of one charge in a discount.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct FolioReduction {
     /// The number of the charge's line.
     pub line_number: u32,
@@ -242,7 +242,7 @@ impl From<reservations::ListedLine> for FolioLine {
 }
 
 /// A tax in a line of a folio.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub struct FolioTax {
     /// The name, as shown to guests.

@@ -21,7 +21,7 @@ use super::terms::{CancellationTerms, OfferPayment, ReservationPayment};
 use crate::{ReservationStatus, Shared, non_empty};
 
 /// A room type at a rate plan that is available for the whole stay, or a combination of different rooms.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(rename = "Offer", skip_serializing_if_is_none)]
 pub struct OfferItem {
     /// The room type.
@@ -150,7 +150,7 @@ fn taxes_at_hotel(quote: &Quote) -> Option<Vec<TaxAtHotel>> {
 }
 
 /// The state of the refunds.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(rename = "ReservationRefund")]
 pub struct RefundResponse {
     /// The sum of the refunds with this `status`, in minor units.
@@ -165,7 +165,7 @@ pub struct RefundResponse {
 }
 
 /// The part of a payment's refunds for which staff has not yet chosen between a discount and a debt.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct UnexplainedRefund {
     /// The payment.
     pub payment_id: Id<PaymentId>,
@@ -176,7 +176,7 @@ pub struct UnexplainedRefund {
 }
 
 /// A reservation.
-#[derive(Clone, Object)]
+#[derive(Clone, Object, edge::WriteJson)]
 #[oai(rename = "Reservation", skip_serializing_if_is_none)]
 pub struct ReservationResponse {
     /// Its id.
@@ -295,7 +295,7 @@ pub struct ReservationResponse {
 }
 
 /// A circumstance that did not prevent a request.
-#[derive(Debug, Clone, Copy, Object)]
+#[derive(Debug, Clone, Copy, Object, edge::WriteJson)]
 pub struct ReservationWarning {
     /// Its kind.
     pub code: Warning,

@@ -24,7 +24,7 @@ pub enum StayStatus {
 }
 
 /// One room of a reservation.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub struct ReservationStay {
     /// `sty_…`. A change keeps the ids of the rooms that it keeps.
@@ -52,7 +52,7 @@ pub struct ReservationStay {
 }
 
 /// A night in one room.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct StayNight {
     /// The date on which it begins.
     pub date: edge::Date,
@@ -105,7 +105,7 @@ pub(crate) fn stays(reservation: &Reservation) -> Vec<ReservationStay> {
 }
 
 /// Equal rooms in a combination.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct OfferPart {
     /// The room type.
     pub room_type_id: Id<RoomTypeId>,

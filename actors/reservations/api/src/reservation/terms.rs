@@ -7,7 +7,7 @@ use poem_openapi::{Enum, Object};
 use protocol::Timestamp;
 
 /// The cancellation terms.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct CancellationTerms {
     /// Cancellation is free until this instant; null: never free.
     #[oai(nullable)]
@@ -22,7 +22,7 @@ pub struct CancellationTerms {
 }
 
 /// A later cancellation fee.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct CancellationStep {
     /// The fee applies after this instant.
     pub begins_at: edge::Instant,
@@ -47,7 +47,7 @@ impl From<&Quote> for CancellationTerms {
 }
 
 /// When an offer is paid. Whatever is charged neither now nor later is paid at the hotel.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub struct OfferPayment {
     /// The payment or guarantee that confirms the booking; for different rooms, the most that one of them asks for.
@@ -64,7 +64,7 @@ pub struct OfferPayment {
 }
 
 /// A later charge of the saved card. Without a card, the guest is mailed a payment link then.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct ScheduledCharge {
     /// When it is due.
     pub at: edge::Instant,
@@ -95,7 +95,7 @@ impl From<&Quote> for OfferPayment {
 }
 
 /// When a reservation is paid. Whatever is charged neither now nor later is paid at the hotel.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub struct ReservationPayment {
     /// The terms of its rate plan, or those that staff has chosen; for different rooms, the most that one of them asks for.
@@ -119,7 +119,7 @@ pub struct ReservationPayment {
 }
 
 /// A deposit that is due by a date.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub struct UnpaidDeposit {
     /// The part that is still unpaid, in minor units.
@@ -165,7 +165,7 @@ pub enum HoldStep {
 }
 
 /// An amount that the guest was asked to pay.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, edge::WriteJson)]
 pub struct PaymentRequest {
     /// The part that is still unpaid, in minor units.
     pub amount: i64,

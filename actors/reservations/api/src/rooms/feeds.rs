@@ -17,7 +17,7 @@ use ::reservations::feed_file;
 pub(crate) struct Api(pub Shared);
 
 /// Consecutive nights on which a portal's calendar feed has closed a room.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 pub(super) struct Closure {
     /// The room.
     room_id: Id<RoomId>,
@@ -40,7 +40,7 @@ impl From<reservations::Closure> for Closure {
 }
 
 /// A matter to check at a portal. A feed has at most one of each kind.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub(crate) struct CalendarFeedTask {
     /// The reason.
@@ -64,7 +64,7 @@ impl From<&reservations::FeedTask> for CalendarFeedTask {
 }
 
 /// The address of a room's own feed.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 struct RoomCalendarLink {
     /// Secret: it needs no access token. A portal whose feed is read here must get that feed's `calendar_url` instead.
     url: String,

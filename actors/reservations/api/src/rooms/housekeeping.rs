@@ -17,14 +17,14 @@ use crate::{Shared, Tag};
 pub(crate) struct Api(pub Shared);
 
 /// The people in a hotel on one night.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 struct HeadCounts {
     /// One for each stay, whether or not its guests have arrived.
     stays: Vec<HeadCount>,
 }
 
 /// The guests of one stay on one night.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct HeadCount {
     /// Absent if the stay has no room.
@@ -54,7 +54,7 @@ struct HeadCount {
 }
 
 /// An extra on one night.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 struct HeadCountExtra {
     /// Its name.
     name: String,
@@ -63,7 +63,7 @@ struct HeadCountExtra {
 }
 
 /// The minibar of a room.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 struct Minibar {
     /// The articles that can be posted.
     articles: Vec<MinibarArticle>,
@@ -72,7 +72,7 @@ struct Minibar {
 }
 
 /// An article with a price.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 struct MinibarArticle {
     /// The article.
     extra_id: Id<ExtraId>,
@@ -85,7 +85,7 @@ struct MinibarArticle {
 }
 
 /// A stay as housekeeping sees it.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 struct MinibarStay {
     /// Its first night in the room.
     first_night: edge::Date,
@@ -96,7 +96,7 @@ struct MinibarStay {
 }
 
 /// An article on a folio.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 struct MinibarLine {
     /// Its line on the folio.
     line_number: u32,
@@ -136,7 +136,7 @@ struct MinibarReversal {
 }
 
 /// Something in a room that needs repair.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 struct RoomFault {
     /// The room.
     room_id: Id<RoomId>,

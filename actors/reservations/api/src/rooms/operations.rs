@@ -25,7 +25,7 @@ struct RoomConditionUpdate {
 }
 
 /// A period in which a room is out of order.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 struct RoomOutage {
     /// The first night.
     from: edge::Date,
@@ -38,7 +38,7 @@ struct RoomOutage {
 }
 
 /// A numbered room on the hotel's business date.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 pub(crate) struct Room {
     /// `rom_…`
     id: Id<RoomId>,

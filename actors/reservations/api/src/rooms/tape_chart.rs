@@ -25,7 +25,7 @@ struct RoomAssignment {
 }
 
 /// The rooms of a hotel, and their stays.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 struct TapeChart {
     /// By number.
     numbered_rooms: Vec<Room>,
@@ -36,7 +36,7 @@ struct TapeChart {
 }
 
 /// Consecutive nights of a stay in one room.
-#[derive(Object, derive_more::Debug)]
+#[derive(Object, edge::WriteJson, derive_more::Debug)]
 #[oai(skip_serializing_if_is_none)]
 // Personal data is never logged.
 #[debug("TapeChartBar")]

@@ -182,7 +182,7 @@ impl ChannelStay {
 }
 
 /// A portal's booking: either the members of its `Reservation`, or only `channel_message`.
-#[derive(Object)]
+#[derive(Object, edge::WriteJson)]
 #[oai(rename = "ChannelDelivery")]
 struct Waiting {
     /// Its message in the inbox, if that waits or has made no reservation.

@@ -58,7 +58,7 @@ struct OriginalRecords {
 }
 
 /// The result of importing records of an export.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 struct OriginalRecordsResult {
     /// The number of records that are new.
     created: u32,

@@ -10,7 +10,7 @@ use crate::ReservationStatus;
 use crate::reservation::stays::StayStatus;
 
 /// A reservation in an export. All amounts are in the hotel's currency; those of nights and lines are minor units.
-#[derive(Clone, Object)]
+#[derive(Clone, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub(crate) struct ReservationRecord {
     /// `rsv_…`.
@@ -67,7 +67,7 @@ pub(crate) struct ReservationRecord {
 }
 
 /// The money of a booking in an export that is not yet settled with its portal.
-#[derive(Clone, Object)]
+#[derive(Clone, Object, edge::WriteJson)]
 struct RecordPortal {
     /// The part of the payments that the portal has collected and still owes.
     collected: Money,
@@ -78,7 +78,7 @@ struct RecordPortal {
 }
 
 /// A booked extra in an export.
-#[derive(Clone, Object)]
+#[derive(Clone, Object, edge::WriteJson)]
 struct RecordExtra {
     /// Its name on the price list.
     #[oai(validator(max_length = 100))]
@@ -100,7 +100,7 @@ struct RecordExtra {
 }
 
 /// A review in an export.
-#[derive(Clone, Object)]
+#[derive(Clone, Object, edge::WriteJson)]
 struct RecordReview {
     /// From 1 to 10.
     #[oai(validator(minimum(value = "1"), maximum(value = "10")))]
@@ -119,7 +119,7 @@ struct RecordReview {
 }
 
 /// The guest of a reservation in an export.
-#[derive(Clone, Object)]
+#[derive(Clone, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct RecordGuest {
     /// The full name.
@@ -140,7 +140,7 @@ struct RecordGuest {
 }
 
 /// One room of a reservation in an export.
-#[derive(Clone, Object)]
+#[derive(Clone, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct RecordStay {
     /// Its own status.
@@ -198,7 +198,7 @@ enum RecordChargeKind {
 }
 
 /// A charge in an export.
-#[derive(Clone, Object)]
+#[derive(Clone, Object, edge::WriteJson)]
 struct RecordCharge {
     /// The business date.
     date: edge::Date,
@@ -225,7 +225,7 @@ struct RecordCharge {
 }
 
 /// A tax in a charge of an export.
-#[derive(Clone, Object)]
+#[derive(Clone, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct RecordTax {
     /// Its name.
@@ -245,7 +245,7 @@ struct RecordTax {
 }
 
 /// A payment in an export.
-#[derive(Clone, Object)]
+#[derive(Clone, Object, edge::WriteJson)]
 struct RecordPayment {
     /// The business date.
     date: edge::Date,
@@ -258,7 +258,7 @@ struct RecordPayment {
 }
 
 /// An invoice of a reservation in an export.
-#[derive(Clone, Object)]
+#[derive(Clone, Object, edge::WriteJson)]
 struct RecordInvoice {
     /// Its number.
     #[oai(validator(min_length = 1, max_length = 100))]
@@ -281,7 +281,7 @@ struct RecordInvoice {
 }
 
 /// A note in an export.
-#[derive(Clone, Object)]
+#[derive(Clone, Object, edge::WriteJson)]
 struct RecordNote {
     /// When it was written.
     at: edge::Instant,

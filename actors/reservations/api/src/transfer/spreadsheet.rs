@@ -69,7 +69,7 @@ impl Input<BTreeMap<String, String>> for Meanings {
 }
 
 /// The result of an import.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 struct ReservationImportResult {
     /// Whether the rows were recorded: false for a dry run, and if there are `errors`.
     imported: bool,
@@ -92,7 +92,7 @@ struct ReservationImportResult {
 }
 
 /// What becomes of a line of a file.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 struct ReservationImportLine {
     /// The line of the file, from 1. Lines count on through the worksheets that are read.
@@ -120,7 +120,7 @@ impl ReservationImportLine {
 }
 
 /// An assumption about a file.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 pub(crate) struct ReservationImportGuess {
     /// The assumption, as a sentence.
     detail: String,
@@ -148,7 +148,7 @@ pub(crate) async fn table(
 }
 
 /// A reason why a file cannot be imported.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, edge::WriteJson)]
 #[oai(skip_serializing_if_is_none)]
 pub(crate) struct ReservationImportError {
     /// The line of the file, from 1.
