@@ -4,10 +4,12 @@
 use std::sync::{Arc, OnceLock};
 
 use group::KeyedRequest;
+use hyper::body::Bytes;
 use poem::Request;
 use poem::http::{HeaderName, Method};
 use poem_openapi::registry::MetaOperation;
 use protocol::codec;
+use serde::Serializer as _;
 use serde_json::Value;
 
 use crate::client_address::ClientAddress;
@@ -32,14 +34,18 @@ pub(crate) enum Idempotency {
     Refused,
 }
 
-/// A request's key and content, in its data.
+/// A request's key and content, in its data. Clones share the content.
 #[derive(Debug, Clone)]
-pub(crate) struct RequestKey {
+pub(crate) struct RequestKey(Arc<Keyed>);
+
+#[derive(Debug)]
+struct Keyed {
     /// The client's key, hashed with the path.
     key: u128,
     query: String,
-    /// Set once the body is read. Clones share it.
-    request: Arc<OnceLock<KeyedRequest>>,
+    /// Set once the body is read.
+    body: OnceLock<Bytes>,
+    request: OnceLock<KeyedRequest>,
 }
 
 /// In the data of a request whose body is left to the operation: see [`Unread`](crate::Unread).
@@ -47,13 +53,20 @@ pub(crate) struct RequestKey {
 pub(crate) struct BodyUnread;
 
 impl RequestKey {
-    pub(crate) fn set_body(&self, body: &[u8]) {
-        self.request.get_or_init(|| KeyedRequest::new(digest(&self.query, body)));
+    pub(crate) fn set_body(&self, body: Bytes) {
+        self.0.body.get_or_init(|| body);
+    }
+
+    /// Takes the content from the body as the operation has parsed it, which saves a second parse.
+    pub(crate) fn set_parsed(&self, body: &Value) {
+        self.0.request.get_or_init(|| KeyedRequest::new(digest_of_json(&self.0.query, body)));
     }
 
     /// The key and the content, once the body is read.
     pub(crate) fn get(&self) -> Option<(u128, KeyedRequest)> {
-        Some((self.key, self.request.get()?.clone()))
+        let Keyed { key, query, body, request } = &*self.0;
+        let body = body.get()?;
+        Some((*key, request.get_or_init(|| KeyedRequest::new(digest(query, body))).clone()))
     }
 }
 
@@ -102,15 +115,16 @@ impl Idempotency {
         // Groups keep the keys of callers apart, but all anonymous callers are one there.
         let address = ClientAddress::of(request).ip.filter(|_| is_public);
         let client = address.map(|ip| network(ip).to_string()).unwrap_or_default();
-        let key = RequestKey {
+        let key = RequestKey(Arc::new(Keyed {
             key: codec::hash128(&[request.uri().path().as_bytes(), key.as_bytes(), client.as_bytes()]),
             query: request.uri().query().unwrap_or_default().to_owned(),
-            request: Arc::default(),
-        };
+            body: OnceLock::new(),
+            request: OnceLock::new(),
+        }));
         if request.data::<BodyUnread>().is_none() {
             let body = request.take_body().into_bytes().await;
             let body = body.map_err(|_| ApiError::bad_request("The body is incomplete."))?;
-            key.set_body(&body);
+            key.set_body(body.clone());
             request.set_body(body);
         }
         request.set_data(key);
@@ -120,19 +134,24 @@ impl Idempotency {
 
 /// Identifies the content of a request. The layout of JSON and the order of its members do not count.
 fn digest(query: &str, body: &[u8]) -> u64 {
-    let canonical = crate::json::parse_json(body).ok().map(|(mut value, _)| {
-        if let Value::Object(members) = &mut value {
-            // The digest is stored, and a password could be guessed from it.
-            members.retain(|name, _| !name.ends_with("password"));
-        }
-        value.sort_all_objects();
-        value.to_string()
-    });
-    let body = match canonical.as_deref() {
-        // Optional bodies may be sent empty.
-        Some("{}") => &[],
-        canonical => canonical.map_or(body, str::as_bytes),
-    };
+    match crate::json::parse_json(body) {
+        Ok((value, _)) => digest_of_json(query, &value),
+        Err(_) => digest_of_bytes(query, body),
+    }
+}
+
+fn digest_of_json(query: &str, body: &Value) -> u64 {
+    let Value::Object(members) = body else { return digest_of_bytes(query, body.to_string().as_bytes()) };
+    // The digest is stored, and a password could be guessed from it.
+    let members = members.iter().filter(|(name, _)| !name.ends_with("password"));
+    // The members of a `Value` are sorted.
+    let mut canonical = Vec::with_capacity(1024);
+    serde_json::Serializer::new(&mut canonical).collect_map(members).expect("values serialise");
+    // Optional bodies may be sent empty.
+    digest_of_bytes(query, if canonical == b"{}" { &[] } else { &canonical })
+}
+
+fn digest_of_bytes(query: &str, body: &[u8]) -> u64 {
     // 0 is the digest of commands without a key.
     (codec::hash128(&[query.as_bytes(), body]) as u64).max(1)
 }
@@ -148,5 +167,12 @@ mod tests {
         assert_ne!(first, digest("", br#"{"a":1,"b":{"c":2,"d":4}}"#));
         assert_ne!(digest("dry_run=true", b""), digest("", b""));
         assert_eq!(digest("", b"{}"), digest("", b""));
+    }
+
+    /// Digests are stored with the replies, so a retry after an upgrade needs the same one.
+    #[test]
+    fn the_digest_is_the_hash_of_the_query_and_the_sorted_compact_json() {
+        let stored = codec::hash128(&[b"q=1".as_slice(), br#"{"a":[1.5,"x"],"b":{"c":null,"d":3}}"#]) as u64;
+        assert_eq!(digest("q=1", br#"{ "b": {"d": 3, "c": null}, "a": [1.50, "x"] }"#), stored);
     }
 }

@@ -19,25 +19,34 @@ pub fn parse_json(bytes: &[u8]) -> Result<(Value, Vec<FieldError>), serde_json::
     // Files from Windows begin with a byte-order mark, which parsers may ignore (RFC 8259, 8.1).
     let bytes = bytes.strip_prefix(crate::text_file::UTF8_MARK).unwrap_or(bytes);
     let mut deserializer = serde_json::Deserializer::from_slice(bytes);
-    let mut pointer = String::new();
     let mut repeated = Vec::new();
-    let value = Element { pointer: &mut pointer, repeated: &mut repeated }.deserialize(&mut deserializer)?;
+    let value = Element { place: Place::Root, repeated: &mut repeated }.deserialize(&mut deserializer)?;
     deserializer.end()?;
     Ok((value, repeated))
 }
 
 /// A value somewhere in the text.
 struct Element<'a> {
-    pointer: &'a mut String,
+    place: Place<'a>,
     repeated: &'a mut Vec<FieldError>,
 }
 
-impl Element<'_> {
-    /// The element below this one.
-    fn below<'b>(&'b mut self, token: &str) -> Element<'b> {
-        self.pointer.push('/');
-        self.pointer.push_str(&token.replace('~', "~0").replace('/', "~1"));
-        Element { pointer: self.pointer, repeated: self.repeated }
+/// The way to a value. It is displayed as a JSON pointer, which only an error needs.
+enum Place<'a> {
+    Root,
+    Item(&'a Place<'a>, usize),
+    Member(&'a Place<'a>, &'a str),
+}
+
+impl fmt::Display for Place<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Root => Ok(()),
+            Self::Item(list, at) => write!(f, "{list}/{at}"),
+            Self::Member(object, name) => {
+                write!(f, "{object}/{}", name.replace('~', "~0").replace('/', "~1"))
+            }
+        }
     }
 }
 
@@ -84,34 +93,31 @@ impl<'de> Visitor<'de> for Element<'_> {
         Ok(value.into())
     }
 
-    fn visit_seq<A: SeqAccess<'de>>(mut self, mut items: A) -> Result<Value, A::Error> {
-        let parent = self.pointer.len();
+    fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<Value, A::Error> {
+        let Self { place, repeated } = self;
         let mut found = Vec::new();
-        while let Some(item) = items.next_element_seed(self.below(&found.len().to_string()))? {
-            self.pointer.truncate(parent);
+        while let Some(item) =
+            items.next_element_seed(Element { place: Place::Item(&place, found.len()), repeated })?
+        {
             found.push(item);
         }
-        self.pointer.truncate(parent);
         Ok(found.into())
     }
 
-    fn visit_map<A: MapAccess<'de>>(mut self, mut members: A) -> Result<Value, A::Error> {
-        let parent = self.pointer.len();
+    fn visit_map<A: MapAccess<'de>>(self, mut members: A) -> Result<Value, A::Error> {
+        let Self { place, repeated } = self;
         let mut found = Map::new();
         while let Some(name) = members.next_key::<String>()? {
-            let value = members.next_value_seed(self.below(&name))?;
-            self.pointer.truncate(parent);
-            if found.contains_key(&name) {
-                if self.repeated.len() < ERRORS_MAX {
-                    self.repeated.push(FieldError::named(
-                        self.pointer,
-                        &name,
-                        "repeated",
-                        "given more than once",
-                    ));
-                }
-            } else {
+            let value = members.next_value_seed(Element { place: Place::Member(&place, &name), repeated })?;
+            if !found.contains_key(&name) {
                 found.insert(name, value);
+            } else if repeated.len() < ERRORS_MAX {
+                repeated.push(FieldError::named(
+                    &place.to_string(),
+                    &name,
+                    "repeated",
+                    "given more than once",
+                ));
             }
         }
         Ok(found.into())

@@ -1,6 +1,6 @@
 //! An optional JSON body, for operations that most clients call without one.
 
-use poem::{FromRequest, Request, RequestBody};
+use poem::{Request, RequestBody};
 use poem_openapi::registry::MetaRequest;
 use poem_openapi::types::ParseFromJSON;
 use poem_openapi::{ApiExtractor, ExtractParamOptions};
@@ -24,7 +24,7 @@ impl<'a, T: ParseFromJSON> ApiExtractor<'a> for OptionalJson<T> {
         body: &mut RequestBody,
         _options: ExtractParamOptions<()>,
     ) -> poem::Result<Self> {
-        let bytes = <Vec<u8> as FromRequest>::from_request(request, body).await?;
+        let bytes = body.take()?.into_bytes().await?;
         if bytes.is_empty() {
             return Ok(Self(None));
         }
@@ -32,6 +32,6 @@ impl<'a, T: ParseFromJSON> ApiExtractor<'a> for OptionalJson<T> {
         if bytes.trim_ascii() == b"null" {
             return Ok(Self(None));
         }
-        Ok(Self(Some(parse(&bytes, Nulls::Absent)?)))
+        Ok(Self(Some(parse(request, &bytes, Nulls::Absent)?)))
     }
 }

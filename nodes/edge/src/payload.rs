@@ -78,14 +78,26 @@ fn is_json(content_type: &str) -> bool {
 }
 
 /// Parses a value. The error names each invalid field.
-pub(crate) fn parse<T: ParseFromJSON>(bytes: &[u8], nulls: Nulls) -> Result<T, ApiError> {
-    let (value, mut wrong) = parse_json(bytes).map_err(malformed)?;
+pub(crate) fn parse<T: ParseFromJSON>(request: &Request, bytes: &[u8], nulls: Nulls) -> Result<T, ApiError> {
+    let (value, mut wrong) = parse_body(request.data(), bytes)?;
     wrong.extend(validate::against_schema::<T>(&value, nulls));
     if !wrong.is_empty() {
         return Err(invalid(wrong));
     }
     // Rules beyond the schema are checked by parsing.
     T::parse_from_json(Some(value)).map_err(|error| invalid(validate::from_message(error.message())))
+}
+
+/// Parses the whole body of a request, for the operation and for the request's idempotency key.
+fn parse_body(
+    key: Option<&RequestKey>,
+    bytes: &[u8],
+) -> Result<(serde_json::Value, Vec<FieldError>), ApiError> {
+    let (value, repeated) = parse_json(bytes).map_err(malformed)?;
+    if let Some(key) = key {
+        key.set_parsed(&value);
+    }
+    Ok((value, repeated))
 }
 
 fn malformed(error: serde_json::Error) -> ApiError {
@@ -127,18 +139,18 @@ impl<'a, T: ParseFromJSON, const IS_PATCH: bool> ApiExtractor<'a> for Unchecked<
         if IS_PATCH {
             check_patch_type(request)?;
         }
-        let bytes = <Vec<u8> as FromRequest>::from_request(request, body).await?;
+        let bytes = body.take()?.into_bytes().await?;
         Ok(Self(json_body(request, &bytes)?, PhantomData))
     }
 }
 
-/// Parses the body of a request.
+/// Parses the whole body of a request.
 ///
 /// # Errors
 /// 415 for another media type; 400 for malformed JSON and repeated members.
 pub fn json_body(request: &Request, bytes: &[u8]) -> poem::Result<serde_json::Value> {
     check_content_type(request)?;
-    Ok(json_value(bytes)?)
+    Ok(json_value(request.data(), bytes)?)
 }
 
 pub(crate) fn check_patch_type(request: &Request) -> Result<(), ContentTypeError> {
@@ -161,8 +173,8 @@ impl<'a, T: ParseFromJSON> ApiExtractor<'a> for Json<T> {
         _options: ExtractParamOptions<()>,
     ) -> poem::Result<Self> {
         check_content_type(request)?;
-        let bytes = <Vec<u8> as FromRequest>::from_request(request, body).await?;
-        Ok(Self(parse(&bytes, Nulls::Absent)?))
+        let bytes = body.take()?.into_bytes().await?;
+        Ok(Self(parse(request, &bytes, Nulls::Absent)?))
     }
 }
 
@@ -180,14 +192,14 @@ impl<T> Unread<T> {
         let bytes =
             self.0.into_bytes().await.map_err(|_| ApiError::bad_request("The body is incomplete."))?;
         if let Some(key) = &self.1 {
-            key.set_body(&bytes);
+            key.set_body(bytes.clone());
         }
-        json_value(&bytes)
+        json_value(self.1.as_ref(), &bytes)
     }
 }
 
-fn json_value(bytes: &[u8]) -> Result<serde_json::Value, ApiError> {
-    let (value, repeated) = parse_json(bytes).map_err(malformed)?;
+fn json_value(key: Option<&RequestKey>, bytes: &[u8]) -> Result<serde_json::Value, ApiError> {
+    let (value, repeated) = parse_body(key, bytes)?;
     if repeated.is_empty() { Ok(value) } else { Err(invalid(repeated)) }
 }
 
@@ -231,8 +243,8 @@ impl<'a, T: ParseFromJSON> ApiExtractor<'a> for MergePatch<T> {
         _options: ExtractParamOptions<()>,
     ) -> poem::Result<Self> {
         check_patch_type(request)?;
-        let bytes = <Vec<u8> as FromRequest>::from_request(request, body).await?;
-        Ok(Self(parse(&bytes, Nulls::Refused)?))
+        let bytes = body.take()?.into_bytes().await?;
+        Ok(Self(parse(request, &bytes, Nulls::Refused)?))
     }
 }
 

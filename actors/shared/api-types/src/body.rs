@@ -2,7 +2,7 @@
 
 use edge::{ApiError, Unchecked, Unread};
 use input::Input;
-use poem::{FromRequest, Request, RequestBody};
+use poem::{Request, RequestBody};
 use poem_openapi::registry::MetaRequest;
 use poem_openapi::{ApiExtractor, ExtractParamOptions};
 use serde_json::Value;
@@ -37,7 +37,7 @@ impl<'a, T: Input + Send + Sync> ApiExtractor<'a> for Body<T> {
         body: &mut RequestBody,
         _options: ExtractParamOptions<()>,
     ) -> poem::Result<Self> {
-        let bytes = <Vec<u8> as FromRequest>::from_request(request, body).await?;
+        let bytes = body.take()?.into_bytes().await?;
         Ok(Self(input::read(&edge::json_body(request, &bytes)?).map_err(invalid)?))
     }
 }
@@ -54,7 +54,7 @@ impl<'a, T: Input + Send + Sync> ApiExtractor<'a> for OptionalBody<T> {
         body: &mut RequestBody,
         _options: ExtractParamOptions<()>,
     ) -> poem::Result<Self> {
-        let bytes = <Vec<u8> as FromRequest>::from_request(request, body).await?;
+        let bytes = body.take()?.into_bytes().await?;
         let sent = if bytes.is_empty() { Value::Null } else { edge::json_body(request, &bytes)? };
         let value = if sent.is_null() { Value::Object(input::Map::new()) } else { sent };
         Ok(Self(input::read(&value).map_err(invalid)?))
