@@ -391,7 +391,6 @@ pub fn mount_apis(
     #[cfg(feature = "search")]
     let server = server
         .service("search", "Auberge search", search::rest::api(client(), cursors()))
-        .fast_path(search::rest::LIST_HOTELS, search::rest::fast_path(client(), cursors()))
         .body_limit(search::rest::UPLOAD_PATH, search::rest::UPLOAD_BYTES_MAX)
         .problems(contracts::search::problems::ALL);
     #[cfg(feature = "reservations")]

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use group::work::Meter;
 use group::{Call, Replayed, TraceContext, Trail};
-use poem::http::{HeaderMap, header};
+use poem::http::header;
 use poem::{Request, RequestBody};
 use poem_openapi::registry::{MetaOAuthFlow, MetaOAuthFlows, MetaSecurityScheme, Registry};
 use poem_openapi::{ApiExtractor, ApiExtractorType, ExtractParamOptions};
@@ -19,17 +19,11 @@ const TIMEOUT: Duration = Duration::from_secs(10);
 /// Longer bearer tokens are refused, in bytes.
 const TOKEN_BYTES_MAX: usize = token::TOKEN_BYTES_MAX;
 
-/// The request's id, in the request's data.
-#[derive(Debug, Clone)]
-pub struct RequestId(pub Arc<str>);
-
-/// The request's deadline, in the request's data.
-#[derive(Debug, Clone, Copy)]
-pub struct Deadline(pub tokio::time::Instant);
-
-/// Header values that the server parses for all operations, stored in the request's data.
+/// The values that the server finds for all operations, in the request's data.
 #[derive(Debug, Clone)]
 pub(crate) struct RequestContext {
+    pub request_id: Arc<str>,
+    pub deadline: tokio::time::Instant,
     pub trace: TraceContext,
     pub trail: Arc<Trail>,
     /// Present if the request has an idempotency key.
@@ -70,39 +64,13 @@ impl Caller {
         Self { token, ..Self::without_token(request) }
     }
 
-    /// The caller of a request whose data has not been set yet. `None` when the `Authorization` header is malformed.
-    pub(crate) fn of_plain(
-        headers: &HeaderMap,
-        request_id: Arc<str>,
-        deadline: tokio::time::Instant,
-        context: RequestContext,
-    ) -> Option<Self> {
-        let token = match headers.get(header::AUTHORIZATION) {
-            None => None,
-            Some(value) => Some(bearer(value.as_bytes())?.into()),
-        };
-        let RequestContext { trace, trail, replayed, meter } = context;
-        Some(Self {
-            token,
-            request_id,
-            deadline,
-            trace: Some(trace),
-            trail: Some(trail),
-            key: None,
-            replayed,
-            meter,
-        })
-    }
-
     fn without_token(request: &Request) -> Self {
-        let request_id = request.data::<RequestId>().map_or_else(|| "-".into(), |id| Arc::clone(&id.0));
-        let deadline = request.data::<Deadline>().map(|deadline| deadline.0);
-        let deadline = deadline.unwrap_or_else(|| tokio::time::Instant::now() + TIMEOUT);
         let context = request.data::<RequestContext>();
         Self {
             token: None,
-            request_id,
-            deadline,
+            request_id: context.map_or_else(|| "-".into(), |context| Arc::clone(&context.request_id)),
+            deadline: context
+                .map_or_else(|| tokio::time::Instant::now() + TIMEOUT, |context| context.deadline),
             trace: context.map(|context| context.trace.clone()),
             trail: context.map(|context| Arc::clone(&context.trail)),
             key: request.data().cloned(),

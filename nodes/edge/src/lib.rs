@@ -62,7 +62,7 @@ mod trait_items;
 mod validate;
 pub mod write_json;
 
-pub use caller::{Caller, Deadline, RequestId, SignedIn};
+pub use caller::{Caller, SignedIn};
 pub use changed::read_matching;
 pub use client_address::{ClientAddress, HashedAddress};
 pub use cursor::{Cursor, Cursors, Limit, ListCursors, Page};
@@ -87,8 +87,7 @@ pub use protocol::problems;
 pub use response::*;
 pub use scope::{AnyScope, Scope};
 pub use server::{
-    BindError, BoundServer, CertificateError, ConnectionLimits, FastAnswer, FastPath, ForeignOrigin,
-    InProcess, OwnErrorFormat, PlainRequest, Redirect, Server, Settings, ShutdownSignal, Tls, WrittenBack,
-    path_segment, set_once,
+    BindError, BoundServer, CertificateError, ConnectionLimits, ForeignOrigin, InProcess, OwnErrorFormat,
+    Redirect, Server, Settings, ShutdownSignal, Tls, WrittenBack, path_segment,
 };
 pub use write_json::{WriteJson, json_bytes};

@@ -14,6 +14,10 @@ use poem::http::{Method, StatusCode};
 const BUCKETS: [f64; 14] =
     [0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1.0, 2.0, 5.0, 10.0];
 
+/// The methods and statuses of most requests.
+const FREQUENT: [(Method, StatusCode); 3] =
+    [(Method::GET, StatusCode::OK), (Method::POST, StatusCode::OK), (Method::POST, StatusCode::CREATED)];
+
 /// Records and describes the state of the moment, on the thread that calls it. May block.
 pub(crate) type Snapshot = Arc<dyn Fn() + Send + Sync>;
 
@@ -108,9 +112,8 @@ fn describe() {
 /// The series of one route, under its path template. Paths would make the number of series unbounded.
 pub(crate) struct RouteMetrics {
     pub template: Arc<str>,
-    /// Those of successful GET requests, which are most of all: looking them up each time would cost more than the rest of the
-    /// accounting together.
-    reads: OnceLock<Series>,
+    /// Those of [`FREQUENT`]: looking them up each time would cost more than the rest of the accounting together.
+    frequent: [OnceLock<Series>; FREQUENT.len()],
 }
 
 /// The requests with one result, and the duration of all.
@@ -121,14 +124,15 @@ struct Series {
 
 impl RouteMetrics {
     pub fn new(template: impl Into<Arc<str>>) -> Self {
-        Self { template: template.into(), reads: OnceLock::new() }
+        Self { template: template.into(), frequent: Default::default() }
     }
 
     /// Records a response.
     pub fn record(&self, method: &Method, status: StatusCode, took: Duration) {
         let found;
-        let series = if *method == Method::GET && status == StatusCode::OK {
-            self.reads.get_or_init(|| self.series(method, status))
+        let known = FREQUENT.iter().position(|one| one.0 == *method && one.1 == status);
+        let series = if let Some(at) = known {
+            self.frequent[at].get_or_init(|| self.series(method, status))
         } else {
             found = self.series(method, status);
             &found

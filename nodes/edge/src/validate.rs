@@ -7,6 +7,7 @@
 use std::collections::{BTreeSet, HashMap};
 use std::sync::{OnceLock, PoisonError, RwLock};
 
+use foldhash::fast::FixedState;
 use poem_openapi::registry::{MetaSchema, MetaSchemaRef, Registry};
 use poem_openapi::types::Type;
 use serde_json::Value;
@@ -35,13 +36,13 @@ pub(crate) fn against_schema<T: Type>(value: &Value, nulls: Nulls) -> Vec<FieldE
     check.errors
 }
 
-/// The errors of the query parameter `name`, with the same codes as those of a member of a body.
+/// The first error of the query parameter `name`, with the same codes as those of a member of a body.
 pub(crate) fn parameter(
     registry: &Registry,
     schema: &MetaSchemaRef,
     name: &str,
     text: &str,
-) -> Vec<FieldError> {
+) -> Option<FieldError> {
     let typed = match resolved(registry, schema).map(|schema| schema.ty) {
         Some("integer") => text.parse::<i64>().ok().map(Value::from),
         Some("number") => text.parse::<f64>().ok().map(Value::from),
@@ -49,14 +50,14 @@ pub(crate) fn parameter(
         _ => None,
     };
     let mut check = Check { registry, nulls: Nulls::Absent, errors: Vec::new() };
-    check.value(schema, &typed.unwrap_or_else(|| text.into()), &mut format!("/{name}"), 0);
-    check.errors.truncate(1);
-    check.errors
+    // A parameter has no members, so its errors need no pointer until there is one.
+    check.value(schema, &typed.unwrap_or_else(|| text.into()), &mut String::new(), 0);
+    check.errors.into_iter().next().map(|error| FieldError { pointer: format!("/{name}"), ..error })
 }
 
 /// The schemas of the type `name` and of the types in it, collected once for each type.
 pub(crate) fn schemas_of(name: &'static str, register: fn(&mut Registry)) -> &'static Registry {
-    static KNOWN: OnceLock<RwLock<HashMap<&'static str, &'static Registry>>> = OnceLock::new();
+    static KNOWN: OnceLock<RwLock<HashMap<&'static str, &'static Registry, FixedState>>> = OnceLock::new();
     let known = KNOWN.get_or_init(RwLock::default);
     if let Some(registry) = known.read().unwrap_or_else(PoisonError::into_inner).get(name) {
         return registry;
@@ -74,7 +75,7 @@ pub(crate) fn schemas_of(name: &'static str, register: fn(&mut Registry)) -> &'s
 /// The pattern of a schema, compiled once; none if it is not a valid regular expression.
 fn pattern(text: &str) -> Option<&'static regex::Regex> {
     type Compiled = Option<&'static regex::Regex>;
-    static KNOWN: OnceLock<RwLock<HashMap<String, Compiled>>> = OnceLock::new();
+    static KNOWN: OnceLock<RwLock<HashMap<String, Compiled, FixedState>>> = OnceLock::new();
     let known = KNOWN.get_or_init(RwLock::default);
     if let Some(pattern) = known.read().unwrap_or_else(PoisonError::into_inner).get(text) {
         return *pattern;

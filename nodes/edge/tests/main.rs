@@ -2,7 +2,6 @@
 
 mod conventions;
 mod documents;
-mod fast_path;
 mod in_process;
 mod manners;
 mod pages;

@@ -2,7 +2,6 @@
 
 mod city;
 mod destination;
-mod fast_path;
 mod hotel;
 mod list;
 mod photos;
@@ -27,7 +26,6 @@ use self::suggestions::Suggestions;
 
 pub use city::{City, CityMatch, CityMatchKind};
 pub use destination::{Destination, DestinationKind};
-pub use fast_path::{LIST_HOTELS, fast_path};
 pub use hotel::HotelProfile;
 pub(crate) use list::{CheapestOffer, OtherRoom, kilometres, rating};
 pub use list::{HotelItem, HotelList};
@@ -81,27 +79,6 @@ impl Shared {
     ) -> Result<M::Reply, ApiError> {
         let reply = self.client.call(&caller.call(), request).await;
         reply.map_err(|failure| edge::api_error(failure, problem))
-    }
-
-    /// A page of hotels as JSON. `search` has neither a limit nor a position: a cursor is valid for the same query with any limit.
-    async fn list_hotels(
-        &self,
-        caller: &Caller,
-        mut search: FindHotels,
-        count: bool,
-        limit: Limit,
-        cursor: Option<Cursor>,
-    ) -> Result<String, ApiError> {
-        let list = self.cursors.list(&("searchHotels", &search));
-        search.limit = limit.get() as u8;
-        search.after = list.decode::<Position>(cursor)?;
-        let mut page = self.call(caller, ListHotels { search, count }).await?;
-        if let Some(next) = page.next {
-            let at = page.cursor_at as usize;
-            let cursor = format!("\"{}\"", list.encode(&next));
-            page.json.replace_range(at..at + "null".len(), &cursor);
-        }
-        Ok(page.json)
     }
 }
 
@@ -227,7 +204,7 @@ impl Api {
     ) -> Result<WrittenJson<HotelList>, ApiError> {
         let children = api_types::party::children(children.0.as_deref())?.unwrap_or_default();
         let guests = api_types::party::guests(guests.0, adults.0, &children)?;
-        let search = FindHotels {
+        let mut search = FindHotels {
             city: destination::place(city.0, near.0, radius_km.0)?,
             stay: stay(check_in.0, check_out.0)?,
             guests: guests.unwrap_or_else(|| default_guests(rooms.0.into()) as u16 + children.len() as u16),
@@ -243,8 +220,17 @@ impl Api {
             free_cancellation: free_cancellation.0 == Some(true),
             children,
         };
-        let listed = self.0.list_hotels(&caller, search, count.0 == Some(true), limit.0, cursor.0);
-        Ok(WrittenJson::new(listed.await?))
+        // The search has neither a limit nor a position yet: a cursor is valid for the same query with any limit.
+        let list = self.0.cursors.list(&("searchHotels", &search));
+        search.limit = limit.get() as u8;
+        search.after = list.decode::<Position>(cursor.0)?;
+        let mut page = self.0.call(&caller, ListHotels { search, count: count.0 == Some(true) }).await?;
+        if let Some(next) = page.next {
+            let at = page.cursor_at as usize;
+            let cursor = format!("\"{}\"", list.encode(&next));
+            page.json.replace_range(at..at + "null".len(), &cursor);
+        }
+        Ok(WrittenJson::new(page.json))
     }
 
     /// Get a hotel

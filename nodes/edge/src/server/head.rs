@@ -125,11 +125,11 @@ fn check_host(request: &mut Request) -> Result<(), Problem> {
     let version = request.version();
     // `:authority` of HTTP/2, or the absolute form of HTTP/1.
     let target = request.uri().authority().map(|authority| authority.as_str().to_owned());
-    let host = request.header(header::HOST).map(str::to_owned);
-    if host.as_deref().is_some_and(|host| !valid(host)) {
+    let host = request.header(header::HOST);
+    if host.is_some_and(|host| !valid(host)) {
         return bad("The Host header is not a host with an optional port.");
     }
-    match (&target, &host) {
+    match (&target, host) {
         (Some(target), _) if !valid(target) => bad("The request's target has no valid host."),
         (Some(target), Some(host)) if version == Version::HTTP_2 && !target.eq_ignore_ascii_case(host) => {
             bad("The Host header differs from :authority.")

@@ -9,7 +9,7 @@ use serde_json::Value;
 use tracing::{Instrument, Span};
 
 use super::ShutdownSignal;
-use crate::caller::{Deadline, RequestContext, RequestId};
+use crate::caller::RequestContext;
 use crate::client_address::ClientAddress;
 use crate::error::ApiError;
 use crate::payload::JSON;
@@ -30,8 +30,6 @@ pub struct InProcess {
     operations: Operations,
     headers: HeaderMap,
     address: ClientAddress,
-    request_id: Option<RequestId>,
-    deadline: Option<Deadline>,
     context: Option<RequestContext>,
     shutdown: Option<ShutdownSignal>,
     span: Span,
@@ -50,8 +48,6 @@ impl InProcess {
             operations,
             headers: forwarded.collect(),
             address: ClientAddress::of(request),
-            request_id: request.data().cloned(),
-            deadline: request.data().copied(),
             context: request
                 .data::<RequestContext>()
                 .map(|context| RequestContext { replayed: None, ..context.clone() }),
@@ -137,8 +133,6 @@ impl InProcess {
             headers.insert(header::IF_MATCH, etag);
         }
         request.set_data(self.address);
-        self.request_id.clone().into_iter().for_each(|id| request.set_data(id));
-        self.deadline.into_iter().for_each(|deadline| request.set_data(deadline));
         self.context.clone().into_iter().for_each(|context| request.set_data(context));
         self.shutdown.clone().into_iter().for_each(|shutdown| request.set_data(shutdown));
 

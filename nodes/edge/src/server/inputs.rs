@@ -206,7 +206,7 @@ impl Inputs {
     ///
     /// # Errors
     /// 406.
-    pub(crate) fn check_accept(&self, request: &Request) -> Result<(), Problem> {
+    fn check_accept(&self, request: &Request) -> Result<(), Problem> {
         // A list that cannot be read is ignored.
         let mut accepted = request
             .headers()

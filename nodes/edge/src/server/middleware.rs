@@ -12,11 +12,11 @@ use group::work::Lane;
 use group::{Replayed, TraceContext};
 use poem::http::{HeaderMap, HeaderName, HeaderValue, Method, Version, header};
 use poem::{Endpoint, IntoResponse, PathPattern, Request, Response};
+use tokio::time::Instant;
 use tracing::{Instrument, Span};
 
 use super::access_log::AccessLog;
 use super::cors::Cors;
-use super::fast_path::{self, FastRoute};
 use super::handler_work::HandlerWork;
 use super::head;
 use super::headers;
@@ -26,7 +26,7 @@ use super::overload::{self, Overload};
 use super::request_limits::RequestLimits;
 use super::routes::{Answered, is_api, matches_template};
 use super::{ErrorPage, Settings, ShutdownSignal, body, error_response};
-use crate::caller::{Caller, Deadline, RequestContext, RequestId};
+use crate::caller::RequestContext;
 use crate::client_address::ClientAddress;
 use crate::error::ApiError;
 use crate::metrics::{InFlight, RouteMetrics};
@@ -46,7 +46,6 @@ const LARGE_BODY_DEADLINE_FACTOR: u32 = 10;
 
 /// How some operations are treated in another way than all others.
 pub(crate) struct Special {
-    pub fast_routes: Vec<FastRoute>,
     /// The longest body of operations with a limit of their own, by path.
     pub body_limits: BTreeMap<String, usize>,
     pub overload: Vec<Overload>,
@@ -93,34 +92,6 @@ impl<E: Endpoint<Output = Response>> Middleware<E> {
         }
     }
 
-    /// The answer by the fast path of an operation. `None` if the request has to go the usual way.
-    fn fast_answer<'a>(
-        &'a self,
-        request: &mut Request,
-        coding: Coding,
-        request_id: &Arc<str>,
-        context: &RequestContext,
-    ) -> Option<impl Future<Output = Response> + use<'a, E>> {
-        let route = self.special.fast_routes.iter().find(|route| route.serves(request))?;
-        if !coding.is_possible() || head::check(request, self.settings.head_limits()).is_err() {
-            return None;
-        }
-        let deadline = tokio::time::Instant::now() + self.settings.deadline;
-        let caller = Caller::of_plain(request.headers(), Arc::clone(request_id), deadline, context.clone())?;
-        let answer = route.answer(request, caller)?;
-        Some(async move {
-            let timely = tokio::time::timeout(self.settings.deadline + Settings::GRACE, answer);
-            let mut response = match AssertUnwindSafe(timely).catch_unwind().await {
-                Ok(Ok(Ok(json))) => fast_path::response(json),
-                Ok(Ok(Err(error))) => error.into_response(),
-                Ok(Err(_)) => return ApiError::unavailable(1).into_response(),
-                Err(_) => return ApiError::new(&problem_types::INTERNAL).into_response(),
-            };
-            response.set_data(Answered(Arc::clone(&route.route)));
-            response
-        })
-    }
-
     /// Waits for a response, until the server stops.
     async fn unless_stopped(&self, handling: impl Future<Output = Response>) -> Response {
         tokio::pin!(handling);
@@ -135,8 +106,14 @@ impl<E: Endpoint<Output = Response>> Middleware<E> {
         }
     }
 
-    /// Calls the route, unless the server is overloaded or cannot encode a response.
-    async fn handle(&self, request: Request, coding: Coding) -> Response {
+    /// Calls the route, unless the server is overloaded or cannot encode a response. `context` gets the deadline, which begins
+    /// once the body has arrived.
+    async fn handle(
+        &self,
+        mut request: Request,
+        coding: Coding,
+        context: impl FnOnce(Instant) -> RequestContext,
+    ) -> Response {
         if self.special.overload.iter().any(|rule| rule.refuses(&request)) {
             return overload::busy().await.into_response();
         }
@@ -145,10 +122,6 @@ impl<E: Endpoint<Output = Response>> Middleware<E> {
             return ApiError::from(Problem::new(&problem_types::NOT_ACCEPTABLE).detail(detail))
                 .into_response();
         }
-        self.route(request).await
-    }
-
-    async fn route(&self, mut request: Request) -> Response {
         let closable = request.version() < Version::HTTP_2;
         if let Err(problem) = head::check(&mut request, self.settings.head_limits()) {
             let mut response = ApiError::from(problem).into_response();
@@ -181,7 +154,7 @@ impl<E: Endpoint<Output = Response>> Middleware<E> {
         if own_limit.is_some() {
             request.set_data(crate::idempotency::BodyUnread);
         }
-        request.set_data(Deadline(tokio::time::Instant::now() + deadline));
+        request.set_data(context(Instant::now() + deadline));
         request.set_data(self.shutdown.clone());
         let sent = request.uri().clone();
         let answer =
@@ -270,25 +243,19 @@ impl<E: Endpoint<Output = Response>> Endpoint for Middleware<E> {
                 Ok(meter) => meter,
                 Err(limited) => break 'response limited.into_response(),
             };
-            let context = RequestContext {
+            let context = |deadline| RequestContext {
+                request_id: Arc::clone(&request_id),
+                deadline,
                 trace: trace.clone(),
                 trail: Arc::clone(&log.trail),
                 replayed: replayed.clone(),
                 meter: meter.clone(),
             };
             let span = span_of(&conditions.method, &request_id, &trace);
-            let fast = self.fast_answer(&mut request, conditions.coding, &request_id, &context);
-            let handling = pin!(match fast {
-                Some(answer) => answer.left_future(),
-                None => {
-                    request.set_data(RequestId(Arc::clone(&request_id)));
-                    request.set_data(address);
-                    request.set_data(context);
-                    // Boxed: it contains the request several times, and the future of every request would be copied with it.
-                    Box::pin(self.handle(request, conditions.coding)).right_future()
-                }
-            });
-            self.unless_stopped(self.work.run(key, meter.as_ref(), handling).instrument(span)).await
+            request.set_data(address);
+            // Boxed: it contains the request several times, and the future of every request would be copied with it.
+            let mut handling = Box::pin(self.handle(request, conditions.coding, context));
+            self.unless_stopped(self.work.run(key, meter.as_ref(), handling.as_mut()).instrument(span)).await
         };
         let route = route_of(&response);
         let mut response = self.error_body(response, &request_id, &error_format);

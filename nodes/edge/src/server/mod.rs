@@ -8,7 +8,6 @@ mod compression;
 mod connections;
 mod cors;
 mod error_response;
-mod fast_path;
 mod handler_work;
 mod head;
 mod headers;
@@ -34,7 +33,6 @@ pub use bind::{BindError, BoundServer};
 pub use connections::ConnectionLimits;
 pub use cors::ForeignOrigin;
 pub use error_response::OwnErrorFormat;
-pub use fast_path::{FastAnswer, FastPath, PlainRequest, set_once};
 pub use in_process::{InProcess, path_segment};
 pub use redirect::Redirect;
 pub use shutdown::ShutdownSignal;
@@ -60,7 +58,6 @@ use crate::metrics::{Metrics, Snapshot};
 use crate::openapi::{DataDictionary, OpenApiDocuments};
 use crate::problem::{Problem, ProblemType, problem_types};
 use crate::rate_limit::Rate;
-use fast_path::FastRoute;
 use request_limits::{RequestLimits, SessionUser};
 
 /// The settings of a server.
@@ -162,7 +159,6 @@ pub struct Server {
     inputs: HashMap<(String, Method), inputs::Inputs>,
     write_backs: HashMap<(String, Method), write_back::WriteBack>,
     undocumented: Vec<(String, BoxEndpoint<'static>)>,
-    fast_paths: Vec<(String, Box<dyn FastPath>)>,
     documents: OpenApiDocuments,
     verifier: Option<Arc<Verifier>>,
     body_limits: BTreeMap<String, usize>,
@@ -198,7 +194,6 @@ impl Server {
             inputs: HashMap::new(),
             write_backs: HashMap::new(),
             undocumented: Vec::new(),
-            fast_paths: Vec::new(),
             verifier: None,
             body_limits: BTreeMap::new(),
             overload: Vec::new(),
@@ -258,13 +253,6 @@ impl Server {
         E::Endpoint: 'static,
     {
         self.undocumented.push((path.to_owned(), endpoint.map_to_response().boxed()));
-        self
-    }
-
-    /// Has plain requests of an operation answered by a [`FastPath`]. Its `path` has no parameter.
-    #[must_use]
-    pub fn fast_path(mut self, path: &str, fast_path: impl FastPath) -> Self {
-        self.fast_paths.push((path.to_owned(), Box::new(fast_path)));
         self
     }
 
@@ -375,7 +363,7 @@ impl Server {
     /// The server as an endpoint, without a socket.
     ///
     /// # Panics
-    /// When two routes have the same path, or a fast path has no operation.
+    /// When two routes have the same path.
     pub fn endpoint(self) -> impl Endpoint<Output = Response> + 'static {
         let requests = Arc::new(self.request_limits());
         let metrics = Metrics::install().with_snapshots(self.snapshots.clone());
@@ -392,12 +380,6 @@ impl Server {
         metrics: Metrics,
         shutdown: ShutdownSignal,
     ) -> impl Endpoint<Output = Response> + 'static {
-        let fast_routes = self.fast_paths.into_iter().map(|(template, fast_path)| {
-            let inputs = self.inputs.get(&(template.clone(), Method::GET)).cloned();
-            let inputs = inputs.unwrap_or_else(|| panic!("no operation reads {template}"));
-            FastRoute::new(&template, inputs, fast_path)
-        });
-        let fast_routes = fast_routes.collect();
         let mut route = Route::new();
         let mut operations_only = Route::new();
         for (path, methods) in self.apis {
@@ -424,7 +406,6 @@ impl Server {
         let route = route.nest_no_strip("/", routes::Fallback(pages));
         let for_guests = self.inputs.into_iter().filter(|(_, inputs)| inputs.is_for_guests);
         let special = middleware::Special {
-            fast_routes,
             body_limits: self.body_limits,
             overload: self.overload,
             guest_operations: for_guests.map(|(operation, _)| operation).collect(),
