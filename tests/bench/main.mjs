@@ -9,11 +9,13 @@ import { describeHardware, isDocumented, table, writePart } from "./support/tabl
 
 // These share the servers of one large hotel. `desk` is the last, because it closes a month and restores the store.
 const AT_LARGE_HOTEL = ["chart", "upkeep", "desk"];
-const PARTS = [...AT_LARGE_HOTEL, "search", "holds", "pages", "life", "failover", "placement", "balance", "channels"];
+const PARTS = [
+  "sweep", ...AT_LARGE_HOTEL, "search", "holds", "replication", "costs", "pages", "life", "idle", "failover", "placement", "balance", "channels",
+];
 
 for (const name of named) assert(PARTS.includes(name), `the parts are ${PARTS.join(", ")}`);
-const isTrial = options.quick || options.profile || options.before;
-assert(!(isTrial && options.write), "the figures of --quick, --profile and --before are not for the documentation");
+const isTrial = options.quick || options.profile || options.only;
+assert(!(isTrial && options.write), "the figures of --quick, --profile and --only are not for the documentation");
 
 const chosen = PARTS.filter((name) => !named.length || named.includes(name));
 const hardware = await describeHardware();
@@ -25,7 +27,7 @@ for (const [index, name] of chosen.entries()) {
   const result = { ...takeResult(), columns };
   console.log(`\n## ${name}\n\n${table(result)}\n`);
   if (result.figures.length && (options.write || !(named.length || isTrial))) await step("writing", () => writePart(name, result, hardware));
-  if (!AT_LARGE_HOTEL.includes(chosen[index + 1])) await step("cleaning up", cleanUp);
+  if (![name, chosen[index + 1]].every((part) => AT_LARGE_HOTEL.includes(part))) await step("cleaning up", cleanUp);
   await printProfiles().catch(console.error);
 }
 process.exit();

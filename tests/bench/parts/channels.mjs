@@ -1,11 +1,9 @@
 // The connection to a channel manager, against the stand-in for Beds24: a large hotel without the credit limit, and 20 hotels with it.
 import assert from "node:assert/strict";
-import { standIn } from "../support/binaries.mjs";
+import { startBeds24 } from "../support/beds24.mjs";
 import { figure } from "../support/figures.mjs";
 import { createHotel, inDays, offersPath, partner, roomType } from "../support/hotels.mjs";
-import { json, send } from "../support/http.mjs";
 import { size } from "../support/options.mjs";
-import { start } from "../support/processes.mjs";
 import { profiled } from "../support/profile.mjs";
 import { serve } from "../support/server.mjs";
 import { cycle, inParallel, list, pacedDuring, percentile, sleep, timeMs, until } from "../support/timing.mjs";
@@ -37,11 +35,8 @@ export default async function channels([build]) {
 
 // A server and an account at Beds24, which has no limit yet.
 async function connectable(build, name) {
-  // The real one has machines of its own.
-  const [beds24] = await start(`beds24-${name}`, "nice", [standIn()]).printed(/^http\S+/);
+  const { url: beds24, control } = await startBeds24(name);
   const server = await serve(build, { settings: { "channels.beds24_url": `${beds24}/v2` } });
-  const control = async (name, body = {}) => json(await send("POST", `${beds24}/control/${name}`, body));
-  await control("settings", { creditLimit: 1_000_000 });
   return { server, control, nights: (room, first, last) => control("calendar", { roomId: room.id, from: inDays(first), to: inDays(last) }) };
 }
 

@@ -35,7 +35,7 @@ async function guestSearch({ large }) {
     [name, `<bdi>${name}</bdi>`], [phone, name], [phone.replace("+43 ", "0"), name], [email, name], [room, name],
     [number, `${large.desk}/bookings/rsv_`], ["zzyzx", "Nothing was found"],
   ]) times.push(await pageMs(large, find(large, text), expected));
-  figure(`Guest search, the slowest of ${times.length} kinds`, "ms", Math.max(...times), { max: 20 });
+  return { ms: Math.max(...times) };
 }
 
 // From the press of a button to the page with its result.
@@ -119,7 +119,9 @@ export default async function desk(builds) {
   figure("Today", "ms", read.today, { max: 50, headline: "Today at a hotel with 500 rooms" });
   figure("A day's report", "ms", read.day, { max: 20 });
   figure("A year's report", "ms", read.year, { max: 150 });
-  for (const measure of [recount, guestSearch, actions]) await step(measure.name, () => profiled(measure.name, now.server, () => measure(now)));
+  const search = await inTurns("guest search", 1, subjects, (subject) => profiled("guest-search", subject.server, () => guestSearch(subject)));
+  figure("The slowest guest search", "ms", search.ms, { max: 20, ratioMax: 0.1 });
+  for (const measure of [recount, actions]) await step(measure.name, () => profiled(measure.name, now.server, () => measure(now)));
 
   const { hold, today, failed } = await inTurns("neighbour", 1, subjects, neighbour);
   figure("The neighbour's holds, p99", "ms", hold, { max: 20 });

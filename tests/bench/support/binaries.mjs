@@ -39,6 +39,13 @@ export function pastProgram() {
   return join(TARGET, "release/past");
 }
 
+// The peer of holds and searches.
+export function monolithProgram() {
+  if (process.env.MONOLITH_BIN) return resolve(process.env.MONOLITH_BIN);
+  cargo(join(ROOT, "tests/bench/monolith"), "build", "--locked", "--release", "--target-dir", join(OUTPUT, "monolith"));
+  return join(OUTPUT, "monolith/release/monolith");
+}
+
 // The stand-in for Beds24.
 export function standIn() {
   if (process.env.STAND_IN_BIN) return resolve(process.env.STAND_IN_BIN);

@@ -2,11 +2,11 @@
 import assert from "node:assert/strict";
 import { median, sum } from "./timing.mjs";
 
-let result = { figures: [], failures: [] };
+let result = { figures: [], listings: [], failures: [] };
 
 export function takeResult() {
   const taken = result;
-  result = { figures: [], failures: [] };
+  result = { figures: [], listings: [], failures: [] };
   return taken;
 }
 
@@ -59,4 +59,9 @@ export const each = (subjects, value) => Object.fromEntries(subjects.map((subjec
 //   headline             the row's name in the README, which must have a row of that name
 export function figure(name, unit, values, { against = "before", ...more } = {}) {
   result.figures.push({ name, unit, values: typeof values === "number" ? { now: values } : values ?? {}, against, ...more });
+}
+
+// Adds a table below the figures, unless it has no rows. Each row is a name and numbers.
+export function listing(headings, rows) {
+  if (rows.length) result.listings.push({ headings, rows });
 }

@@ -7,7 +7,8 @@ import { json, ok, send } from "./http.mjs";
 import { cycle, inParallel, list, timeMs } from "./timing.mjs";
 
 // Days count from 1970.
-const DAY_MS = 86_400_000, TODAY = Math.floor(Date.now() / DAY_MS);
+const DAY_MS = 86_400_000;
+export const TODAY = Math.floor(Date.now() / DAY_MS);
 export const date = (day) => new Date(day * DAY_MS).toISOString().slice(0, 10);
 export const dayOf = (text) => Date.parse(text) / DAY_MS;
 export const inDays = (days) => date(TODAY + days);
@@ -24,7 +25,8 @@ export const roomType = (index, rooms, plans = 1) => ({
 });
 
 // A zone in which it is about noon, so that no business day ends during the run. The sign of these zones is inverted.
-const HOURS_BEHIND = new Date().getUTCHours() - 12, ZONE = `Etc/GMT${HOURS_BEHIND < 0 ? "" : "+"}${HOURS_BEHIND}`;
+const HOURS_BEHIND = new Date().getUTCHours() - 12;
+export const ZONE = `Etc/GMT${HOURS_BEHIND < 0 ? "" : "+"}${HOURS_BEHIND}`;
 
 export const createHotel = (server, reference, room_types, more) => server.api("POST", "/v1/hotels", {
   reference, name: `Hotel ${reference}`, city: "Lisbon", country: "PT", latitude: 38.72, longitude: -9.14, time_zone: ZONE, currency: "EUR",
@@ -32,7 +34,7 @@ export const createHotel = (server, reference, room_types, more) => server.api("
 });
 
 // Gives each room of a hotel a number.
-async function numberRooms(server, hotel) {
+export async function numberRooms(server, hotel) {
   const rooms = hotel.room_types.flatMap((type, floor) => list(type.rooms, (door) => ({ type, number: `${String.fromCharCode(65 + floor)}${door + 1}` })));
   for (const { type, number } of rooms) await server.api("POST", `/v1/hotels/${hotel.id}/rooms`, { number, room_type_id: type.id });
   return rooms;
@@ -79,12 +81,11 @@ export async function partner(server, offers) {
   };
 }
 
-// Each room is booked from three months ahead back into the past. Two in five bookings are cancelled, and one guest in three has two.
-function history(rooms, perRoom) {
-  const below = random();
+// Each room is booked from so many days `ahead` back into the past. Two in five bookings are cancelled, and one guest in three has two.
+export function history(rooms, perRoom, below = random(), ahead = 90) {
   let count = 0;
   const bookings = rooms.flatMap(({ type, number }) => {
-    let free = TODAY + 90;
+    let free = TODAY + ahead;
     return list(perRoom, () => {
       const nights = 1 + below(5), isCancelled = below(5) < 2, first = free - nights;
       if (!isCancelled) free = first - below(2);
@@ -97,15 +98,20 @@ function history(rooms, perRoom) {
   return bookings.sort((one, other) => !one.room - !other.room);
 }
 
+// Returns the time of the import.
+export function importBookings(server, hotel, bookings) {
+  const file = `${server.data}.csv`;
+  const row = ({ first, nights, cents, type, status, room, name, email, phone }, index) =>
+    [index + 1, date(first), date(first + nights), type, 2, (cents * nights / 100).toFixed(2), status, cycle(["Direct", "Online TA"], index), room, name, email, phone];
+  writeFileSync(file, ["reference,check_in,check_out,room_type,adults,total,status,source,room,name,email,phone", ...bookings.map(row)].join("\n"));
+  return timeMs(() => server.command("import", "reservations", file, "--hotel", hotel.id));
+}
+
 // A hotel in operation: it has numbered rooms, and imported bookings.
 export async function bookedHotel(server, reference, { rooms: count, types, plans, bookingsPerRoom }) {
   const hotel = await createHotel(server, reference, list(types, (type) => roomType(type, Math.floor((count + type) / types), plans)));
   const [property, desk] = [`/v1/hotels/${hotel.id}`, `/desk/${hotel.id}`];
-  const bookings = history(await numberRooms(server, hotel), bookingsPerRoom), file = `${server.data}.csv`;
-  const row = ({ first, nights, cents, type, status, room, name, email, phone }, index) =>
-    [index + 1, date(first), date(first + nights), type, 2, (cents * nights / 100).toFixed(2), status, cycle(["Direct", "Online TA"], index), room, name, email, phone];
-  writeFileSync(file, ["reference,check_in,check_out,room_type,adults,total,status,source,room,name,email,phone", ...bookings.map(row)].join("\n"));
-  const importMs = await timeMs(() => server.command("import", "reservations", file, "--hotel", hotel.id));
+  const bookings = history(await numberRooms(server, hotel), bookingsPerRoom), importMs = await importBookings(server, hotel, bookings);
   return { ...hotel, property, desk, bookings, importMs, inHouse: bookings.find((one) => one.room && one.first + one.nights > TODAY) };
 }
 

@@ -1,5 +1,5 @@
 // HTTP clients. They share the cores with the server, so they use node:https, which costs less than fetch, and wrk for full load.
-// All accept gzip, as every browser and SDK does.
+// They accept gzip, as every browser and SDK does.
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { writeFileSync } from "node:fs";
@@ -25,10 +25,11 @@ function received(url, { statusCode: status, headers }, bytes) {
   return { url, status, headers, get body() { return body ??= headers["content-encoding"] ? gunzipSync(bytes) : bytes; } };
 }
 
-// Returns the status, the headers and the body of a response. Only the stand-in for Beds24 has no TLS.
+// Returns the status, the headers and the body of a response. A Buffer is sent as it is.
 export function send(method, url, body, more = {}, agent = sharedAgent) {
   const isForm = body instanceof URLSearchParams, hasTls = url.startsWith("https:");
-  const type = body ? { "Content-Type": isForm ? "application/x-www-form-urlencoded" : "application/json" } : {};
+  const content = isForm ? String(body) : Buffer.isBuffer(body) ? body : JSON.stringify(body);
+  const type = body ? { "Content-Type": isForm ? "application/x-www-form-urlencoded" : "application/json", "Content-Length": Buffer.byteLength(content) } : {};
   const options = { method, headers: { "Accept-Encoding": "gzip", ...type, ...more }, agent: hasTls ? agent : undefined, timeout: 120_000 };
   return new Promise((resolve, reject) => {
     const sent = (hasTls ? request : plainRequest)(url, options, (response) => {
@@ -37,7 +38,7 @@ export function send(method, url, body, more = {}, agent = sharedAgent) {
       response.on("end", () => resolve(received(url, response, Buffer.concat(chunks))));
     });
     sent.on("error", reject).on("timeout", () => sent.destroy(new Error(`no response from ${url}`)));
-    sent.end(isForm ? String(body) : JSON.stringify(body));
+    sent.end(content);
   });
 }
 
@@ -77,12 +78,12 @@ export class Visitor {
 }
 
 // Sends `requests` in turn over 64 connections, as fast as they are answered. Each is a path, and for a POST also an Authorization header and a body.
-// The rate includes the handshakes, which take wrk about 0.3 s.
+// With TLS they accept gzip, and the rate includes the handshakes, which take wrk about 0.3 s. The peers have neither.
 export async function saturate(url, requests, seconds) {
   const file = join(WORK, "requests.tsv");
   writeFileSync(file, requests.map(([path, authorization, body]) => [path, authorization, JSON.stringify(body)].join("\t")).join("\n"));
-  const script = join(ROOT, "tests/bench/support/requests.lua");
-  const output = await run("wrk", ["-t1", "-c64", `-d${seconds}`, "--timeout", 30, "-s", script, url, "--", file, randomUUID()]);
+  const script = join(ROOT, "tests/bench/support/requests.lua"), coding = url.startsWith("https:") ? "gzip" : "identity";
+  const output = await run("wrk", ["-t1", "-c64", `-d${seconds}`, "--timeout", 30, "-s", script, url, "--", file, randomUUID().slice(0, 24), coding]);
   const { count, failed, micros } = JSON.parse(output.split("\n").at(-1));
   assert(count > failed, `most requests failed: ${output}`);
   return { count, failed, rate: count * 1e6 / micros };

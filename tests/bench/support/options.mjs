@@ -4,9 +4,9 @@ import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 
-const flag = { type: "boolean" };
+const flag = { type: "boolean" }, text = { type: "string" };
 export const { values: options, positionals: named } = parseArgs({
-  allowPositionals: true, options: { quick: flag, before: { type: "string" }, profile: flag, write: flag },
+  allowPositionals: true, options: { quick: flag, before: text, profile: flag, write: flag, seed: text, only: text },
 });
 
 // A size or a duration: that of a real run, or that of a smoke test.

@@ -1,11 +1,11 @@
 // Child processes, and their use of CPU and memory.
 import assert from "node:assert/strict";
 import { execFile, spawn } from "node:child_process";
-import { closeSync, openSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { closeSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { OUTPUT, ROOT, WORK } from "./options.mjs";
-import { sum, until } from "./timing.mjs";
+import { sleep, sum, until } from "./timing.mjs";
 import { TLS } from "./tls.mjs";
 
 // A server would read AUBERGE_BIN, and any other such variable, as a setting.
@@ -70,3 +70,40 @@ export const diskMB = async (...paths) => parseInt((await run("du", ["-scB1", ..
 
 // VmRSS is the resident memory, and VmHWM its peak.
 export const memoryMB = (pid, field = "VmRSS") => readFileSync(`/proc/${pid}/status`, "utf8").match(`${field}:\\s*(\\d+)`)[1] * 1024 / 1e6;
+
+const QUIET_MS = 15;
+
+// A file of each thread of a process, by the thread's id.
+function ofThreads(pid, file) {
+  return readdirSync(`/proc/${pid}/task`).flatMap((thread) => {
+    try {
+      return [[thread, readFileSync(`/proc/${pid}/task/${thread}/${file}`, "utf8")]];
+    } catch {
+      // It has just ended.
+      return [];
+    }
+  });
+}
+
+// The scheduler counts nanoseconds, but forgets a thread that ends.
+const threadsMs = (pid) => new Map(ofThreads(pid, "schedstat").map(([thread, text]) => [thread, parseInt(text) / 1e6]));
+const usedMs = (before, after) => sum([...after].map(([thread, ms]) => ms - (before.get(thread) ?? 0)));
+
+// Waits until a process has used next to no CPU for a moment, and waits for neither a core nor the disk. Returns its threads' times.
+function untilQuiet(pid) {
+  let times = threadsMs(pid);
+  return until("a quiet server", async () => {
+    await sleep(QUIET_MS);
+    const isResting = usedMs(times, times = threadsMs(pid)) < QUIET_MS / 50;
+    return isResting && !ofThreads(pid, "stat").some(([, text]) => /\) [RD] /.test(text)) && times;
+  }, 0);
+}
+
+// The result of an action, the CPU time of a process for it and for its aftermath, and the rise of that process's memory.
+export async function cpuAndMemory(pid, action) {
+  const before = await untilQuiet(pid), resident = memoryMB(pid);
+  // Resets the peak: see proc_pid_clear_refs(5).
+  writeFileSync(`/proc/${pid}/clear_refs`, "5");
+  const result = await action();
+  return { result, ms: usedMs(before, await untilQuiet(pid)), MB: Math.max(0, memoryMB(pid, "VmHWM") - resident) };
+}

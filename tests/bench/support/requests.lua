@@ -1,14 +1,15 @@
--- The script of wrk for `saturate` in http.mjs. Its arguments are a file of requests and a prefix for idempotency keys.
+-- The script of wrk for `saturate` in http.mjs. Its arguments are a file of requests, a UUID without its last 12 digits for
+-- idempotency keys, and the accepted coding.
 local requests, sent = {}, 0
 
 function init(arguments)
   for line in io.lines(arguments[1]) do
     local path, authorization, body = line:match("([^\t]*)\t([^\t]*)\t(.*)")
     if body == "" then
-      table.insert(requests, { wrk.format("GET", path, { ["Accept-Encoding"] = "gzip" }) })
+      table.insert(requests, { wrk.format("GET", path, { ["Accept-Encoding"] = arguments[3] }) })
     else
       local headers = { Authorization = authorization, ["Content-Type"] = "application/json", ["Idempotency-Key"] = arguments[2] .. "\t" }
-      headers["Accept-Encoding"] = "gzip"
+      headers["Accept-Encoding"] = arguments[3]
       table.insert(requests, { wrk.format("POST", path, headers, body):match("([^\t]*)\t(.*)") })
     end
   end
@@ -17,7 +18,7 @@ end
 -- A POST is stored in two halves, and its number goes between them, at the end of the key.
 function request()
   sent = sent + 1
-  return table.concat(requests[1 + sent % #requests], tostring(sent))
+  return table.concat(requests[1 + sent % #requests], string.format("%012d", sent))
 end
 
 function done(summary)

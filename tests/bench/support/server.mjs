@@ -9,6 +9,8 @@ import { TLS } from "./tls.mjs";
 
 const PORTS_PER_SERVER = 10;
 let nextPort = Number(process.env.BENCH_PORT ?? 18_400);
+// The first of ten ports that nothing else in this run has.
+export const freePorts = () => nextPort += PORTS_PER_SERVER;
 
 export const ONE_SHARD = { "services.reservations.shards": 1, "services.payments.shards": 1 };
 
@@ -26,15 +28,15 @@ export class Server {
   #admin = { renewAt: 0 };
 
   // Apart from TLS and `settings`, only the limit of a partner's unpaid holds differs from the defaults.
-  constructor(build, { nodes = 1, demo = false, settings = {}, data } = {}) {
-    const port = nextPort += PORTS_PER_SERVER;
-    Object.assign(this, { build, demo, port, data: data ?? join(WORK, String(port)), nodes: list(nodes, (index) => `n${index + 1}`) });
-    const all = { "http.certificate": TLS.certificate, "http.certificate_key": TLS.key, "reservations.client_unpaid_holds_default": 1_000_000, ...settings };
+  constructor(build, { nodes = 1, demo = false, tls = true, settings = {}, data } = {}) {
+    const port = freePorts();
+    Object.assign(this, { build, demo, tls, port, data: data ?? join(WORK, String(port)), nodes: list(nodes, (index) => `n${index + 1}`) });
+    const all = { ...tls && { "http.certificate": TLS.certificate, "http.certificate_key": TLS.key }, "reservations.client_unpaid_holds_default": 1_000_000, ...settings };
     writeFileSync(`${this.data}.toml`, Object.entries(all).map(([key, value]) => `${key} = ${JSON.stringify(value)}\n`).join(""));
     this.url = this.edge("n1");
   }
 
-  edge = (node) => `https://127.0.0.1:${this.port + Number(node.slice(1)) - 1}`;
+  edge = (node) => `${this.tls ? "https" : "http"}://127.0.0.1:${this.port + Number(node.slice(1)) - 1}`;
   pid = (node) => this.nodes.length > 1 ? Number(readFileSync(join(this.data, node, "pid"))) : this.process.pid;
   pids = () => this.nodes.map(this.pid);
   cpuMs = () => sum(this.pids().map(cpuMs));
@@ -78,11 +80,14 @@ export class Server {
 
   credentials = () => JSON.parse(readFileSync(join(this.data, "admin.json")));
 
-  // Sends a request as the administrator.
-  async send(method, path, body) {
+  // The Authorization header of the administrator.
+  authorization() {
     if (Date.now() > this.#admin.renewAt) this.#admin = { header: this.authorize(this.credentials()), renewAt: Date.now() + 120_000 };
-    return send(method, this.url + path, body, { Authorization: await this.#admin.header });
+    return this.#admin.header;
   }
+
+  // Sends a request as the administrator.
+  send = async (method, path, body) => send(method, this.url + path, body, { Authorization: await this.authorization() });
 
   // A new manager of a hotel, signed in.
   async manager(hotelId) {

@@ -7,7 +7,9 @@ import { BEFORE } from "./binaries.mjs";
 import { ROOT, WORK } from "./options.mjs";
 import { run } from "./processes.mjs";
 
-const PAGE = "docs/performance.md";
+// The first states the hardware.
+const PAGES = ["docs/performance.md", "docs/costs.md"];
+const sectionsOf = (page) => [...readFileSync(join(ROOT, page), "utf8").matchAll(/<!-- bench:(\w+) -->/g)].map(([, section]) => section);
 
 // The sentence with which the page states the hardware.
 export async function describeHardware() {
@@ -15,7 +17,7 @@ export async function describeHardware() {
   return `All figures are from one machine: ${availableParallelism()} cores, ${Math.round(totalmem() / 2 ** 30)} GiB, ${fileSystem}.`;
 }
 
-export const isDocumented = (hardware) => readFileSync(join(ROOT, PAGE), "utf8").includes(hardware);
+export const isDocumented = (hardware) => readFileSync(join(ROOT, PAGES[0]), "utf8").includes(hardware);
 
 const number = (value) => value.toLocaleString("en", Math.abs(value) < 100 ? { maximumSignificantDigits: 3 } : { maximumFractionDigits: 0 });
 
@@ -24,20 +26,22 @@ const line = (cells) => `| ${cells.join(" | ")} |`.replace(/ +/g, " ");
 
 function cellsOf({ unit, values, against, max, ratioMax, ratioMin }) {
   const { now: value, [against]: other } = values, ratio = value / other, hasRatio = Number.isFinite(ratio) && max !== 0;
+  const isCompared = against !== "before" || BEFORE;
   const judged = (goal, measured, isMet) => goal + (!Number.isFinite(measured) ? " (not measured)" : isMet ? "" : " (**missed**)");
   return {
     result: amountOf(value, unit),
-    compared: Number.isFinite(other) ? `${against}: ${amountOf(other, unit)}` : "",
+    compared: Number.isFinite(other) ? `${against === "before" ? BEFORE : against}: ${amountOf(other, unit)}` : "",
     ratio: !hasRatio ? "" : ratio < 0.01 ? "< 0.01" : ratio.toFixed(2),
-    goal: max !== undefined ? judged(max ? `≤ ${amountOf(max, unit)}` : "0", value, value <= max)
-      : against === "before" && !BEFORE ? ""
-      : ratioMax ? judged(`≤ ${ratioMax} ×`, ratio, ratio <= ratioMax)
-      : ratioMin ? judged(`≥ ${ratioMin} ×`, ratio, ratio >= ratioMin) : "",
+    goal: [
+      max !== undefined && judged(max ? `≤ ${amountOf(max, unit)}` : "0", value, value <= max),
+      isCompared && ratioMax && judged(`≤ ${ratioMax} ×`, ratio, ratio <= ratioMax),
+      isCompared && ratioMin && judged(`≥ ${ratioMin} ×`, ratio, ratio >= ratioMin),
+    ].filter(Boolean).join(", "),
   };
 }
 
 // With `columns`, which has a heading for each subject, the subjects stand side by side and are not compared.
-export function table({ figures, columns, failures = [] }) {
+export function table({ figures, columns, listings, failures }) {
   const headings = columns ? Object.values(columns) : ["Result", "Compared with", "Ratio"];
   const rows = figures.map((figure) => {
     const { result, compared, ratio, goal } = cellsOf(figure);
@@ -45,7 +49,9 @@ export function table({ figures, columns, failures = [] }) {
   });
   const isUsed = (_, column) => rows.some((cells) => cells[column]);
   const lines = [["", ...headings, "Goal"], ["---", ...headings.map(() => "--:"), "---"], ...rows].map((cells) => line(cells.filter(isUsed)));
-  return [rows.length && lines.join("\n"), failures.length && `These steps **failed**: ${failures.join(", ")}.`].filter(Boolean).join("\n\n");
+  const listed = listings.map(({ headings, rows }) =>
+    [headings, headings.map((_, column) => column ? "--:" : "---"), ...rows.map(([name, ...values]) => [name, ...values.map(number)])].map(line).join("\n"));
+  return [rows.length && lines.join("\n"), ...listed, failures.length && `These steps **failed**: ${failures.join(", ")}.`].filter(Boolean).join("\n\n");
 }
 
 // Replaces the text between the markers of a section with the result of `change`.
@@ -59,8 +65,8 @@ function fill(page, section, change) {
 
 // The page states the hardware once. So the figures of another machine are removed, in case a part fails or the run is interrupted.
 function changeHardware(hardware) {
-  for (const [, section] of readFileSync(join(ROOT, PAGE), "utf8").matchAll(/<!-- bench:(\w+) -->/g)) {
-    fill(PAGE, section, () => section === "hardware" ? hardware : "Not measured.");
+  for (const page of PAGES) {
+    for (const section of sectionsOf(page)) fill(page, section, () => section === "hardware" ? hardware : "Not measured.");
   }
   fill("README.md", "headlines", (content) => {
     const [heading, rule, ...rows] = content.split("\n");
@@ -71,7 +77,7 @@ function changeHardware(hardware) {
 // Writes a part's table, and its rows in the README. Those of other parts stay, unless they are from other hardware.
 export function writePart(name, result, hardware) {
   if (!isDocumented(hardware)) changeHardware(hardware);
-  fill(PAGE, name, () => table(result));
+  fill(PAGES.find((page) => sectionsOf(page).includes(name)) ?? PAGES[0], name, () => table(result));
 
   for (const figure of result.figures.filter(({ headline }) => headline)) {
     const { result, goal } = cellsOf(figure), row = line([figure.headline, result, goal]);

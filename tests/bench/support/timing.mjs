@@ -60,8 +60,8 @@ export async function pacedDuring(work, perSecond, action) {
   let lastSuccess = start, pauseMs = 0;
   const endPause = () => { [pauseMs, lastSuccess] = [Math.max(pauseMs, performance.now() - lastSuccess), performance.now()]; };
   await repeatDuring(work, async (index) => {
-    const due = start + index * 1000 / perSecond;
-    if (due > performance.now()) await sleep(Math.ceil(due - performance.now()));
+    const due = start + index * 1000 / perSecond, early = due - performance.now();
+    if (early > 0) await sleep(Math.ceil(early));
     sent.push(action(index).then(endPause, (error) => errors.push(error)).then(() => latencies.push(performance.now() - due)));
   });
   await Promise.all([work, ...sent]);

@@ -16,6 +16,8 @@ const KEEP_DAYS = 14, DRILL_EVERY_DAYS = 7;
 const VACUUM_EVERY_DAYS = 30;
 // Three rounds of shipping.
 const IDLE_MS = size(60_000, 2000);
+// The last writes are flushed and shipped within this time. They happen once, and must not be extrapolated.
+const AFTERMATH_MS = size(25_000, 0);
 
 const archive = (server) => join(WORK, `${server.port}.backup`);
 
@@ -103,12 +105,13 @@ export async function measureUpkeep(subjects) {
 }
 
 // The CPU-seconds and writes of a day without requests and without those tasks, extrapolated.
-export async function idleDay(subjects) {
+export async function idleDay(subjects, idleMs = IDLE_MS) {
   const read = (value) => each(subjects, ({ server }) => value(server));
   const sample = () => ({ seconds: read((server) => server.cpuMs() / 1000), written: read((server) => writtenMB(server.pid())) });
   for (const { server } of subjects) await server.untilIdle();
+  await sleep(AFTERMATH_MS);
   const before = sample();
-  await sleep(IDLE_MS);
-  const after = sample(), perDay = (key) => each(subjects, ({ name }) => (after[key][name] - before[key][name]) * DAY_MS / IDLE_MS);
+  await sleep(idleMs);
+  const after = sample(), perDay = (key) => each(subjects, ({ name }) => (after[key][name] - before[key][name]) * DAY_MS / idleMs);
   return { seconds: perDay("seconds"), written: perDay("written") };
 }
