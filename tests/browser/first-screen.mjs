@@ -8,7 +8,7 @@ const { SERVER_URL } = process.env;
 const FIRST_BYTES_MAX = 40_000;
 
 async function sent(url, coding) {
-  const response = await fetch(url, { headers: { "Accept-Encoding": coding } });
+  const response = await fetch(url, { headers: { "Accept-Encoding": coding, "Sec-Fetch-Site": "none" } });
   assert(response.ok, url);
   await response.arrayBuffer();
   return Number(response.headers.get("content-length"));
@@ -16,7 +16,7 @@ async function sent(url, coding) {
 
 // The files that a browser requests before it has laid out the page.
 const namedFiles = () => [...document.querySelectorAll("link[rel=stylesheet], link[rel*=preload], script[src], img:not([loading=lazy])")]
-  .map((element) => element.href ?? (element.currentSrc || element.src));
+  .filter(({ media }) => !media || matchMedia(media).matches).map((element) => element.href ?? (element.currentSrc || element.src));
 
 // Opens a page without fonts and scripts, and returns the files that it names.
 export async function paintsAlone(page, url) {
@@ -42,10 +42,14 @@ export async function paintsAlone(page, url) {
   return files;
 }
 
-// The same for a page of guests, which also has few bytes.
+// The same for a page of guests, which also has few bytes, and waits for no style sheet.
 export async function paintsSoon(page, url) {
+  // The same address would be a reload, which counts as a later page.
+  await page.goto("about:blank");
   const sizes = {};
   for (const file of [url, ...await paintsAlone(page, url)]) sizes[file] = await sent(file, "gzip");
+  assert.equal(await page.locator("link[rel=stylesheet]").count(), 0, url);
+  assert(await page.evaluate(() => document.querySelector("style").sheet?.cssRules.length), `${url}: its styles are blocked`);
   assert(Object.values(sizes).reduce((sum, bytes) => sum + bytes) <= FIRST_BYTES_MAX, JSON.stringify(sizes));
 }
 
@@ -53,8 +57,11 @@ export async function firstScreen() {
   const { context, page } = await browser({ viewport: { width: 390, height: 844 } });
   await paintsSoon(page, `${SERVER_URL}/`);
   await paintsSoon(page, `${SERVER_URL}/search?city=Munich&check_in=${inDays(40)}&check_out=${inDays(42)}&guests=2&rooms=1`);
+  // The file is fetched ahead for the next page, which only links to it.
+  const [sheet] = await Promise.all([page.waitForResponse(/\.css$/), page.keyboard.press("Shift")]);
   await page.locator(".hotel-card h2 a").first().click();
   await arrive(page, /\/hotels\//);
+  assert.deepEqual(await page.evaluate(() => [...document.styleSheets].map(({ href }) => href)), [sheet.url()]);
   await paintsSoon(page, page.url());
   await page.locator("button[name=offer]").first().click();
   await arrive(page, /\/checkout/);

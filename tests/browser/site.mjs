@@ -91,9 +91,10 @@ export async function site() {
 
   const { context, page } = await browser({ locale: "de-DE", viewport: { width: 390, height: 844 } }, `${PROFILE}-guest`);
   // The colour was the last change.
+  const colours = await (await fetch(`${SERVER_URL}/colours/ff5c8a.css`)).text();
   for (let tries = 0; ; tries++) {
     await page.goto(SERVER_URL);
-    if (await page.locator("link[href$='ff5c8a.css']").count()) break;
+    if ((await page.locator("style").textContent()).endsWith(colours)) break;
     assert(tries < 300, "the site never took the colour");
     await page.waitForTimeout(100);
   }

@@ -26,6 +26,7 @@ mod differences;
 mod disputes;
 mod enquiries;
 mod feeds;
+mod first_page;
 mod focus;
 mod front_desk;
 mod going_live;

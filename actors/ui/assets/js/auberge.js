@@ -13,6 +13,12 @@
   // A payment form that the browser restores from memory may have been paid since.
   if (document.querySelector("form[data-pay]")) addEventListener("pageshow", (event) => event.persisted && location.reload());
 
+  // The first page of a visit contains its style sheet, and the next ones link to it. The file is cached at the first sign of use.
+  for (const { dataset: { file } } of all("style[data-file]")) {
+    new Promise((resolve) => ["pointerover", "keydown", "scroll"].forEach((type) => addEventListener(type, resolve, { once: true })))
+      .then(() => fetch(file, { keepalive: true, priority: "low" })).then((response) => response.blob()).catch(() => {});
+  }
+
   // A node of a cluster refuses connections while it starts again with new settings. A click waits for it, for up to a minute.
   for (const notice of all("[data-restart]")) {
     let latest;

@@ -18,10 +18,12 @@ struct Templates;
 #[folder = "$CARGO_MANIFEST_DIR/locales"]
 struct Locales;
 
-/// The URLs of assets that templates use.
+/// The assets that templates use, mostly as URLs.
 #[derive(Debug, Clone, Serialize)]
 pub(crate) struct AssetUrls {
     css: String,
+    /// The content of `css`, for the first page of a visit.
+    styles: String,
     js: String,
     htmx: String,
     operate_css: String,
@@ -64,7 +66,7 @@ pub(crate) fn assets() -> (Assets, AssetUrls) {
     for name in names.iter().filter_map(|name| name.strip_prefix("fonts/")) {
         css = css.replace(&format!("\"/assets/{name}\""), &format!("\"{}\"", assets.url(name)));
     }
-    bundles.insert("auberge.css".to_owned(), css.into_bytes());
+    bundles.insert("auberge.css".to_owned(), css.clone().into_bytes());
     assets = bundles.into_iter().fold(assets, |assets, (name, bytes)| assets.file(&name, bytes));
     // A browser loads all files of a page's head at once, and they share the line. At 50 kB/s, scripts of 24 kB would delay a
     // style sheet of 13 kB, and so the first paint, by half a second. A page therefore names a module of one line, which imports
@@ -76,6 +78,7 @@ pub(crate) fn assets() -> (Assets, AssetUrls) {
     }
     let urls = AssetUrls {
         css: assets.url("auberge.css"),
+        styles: css,
         js: assets.url("load-auberge.js"),
         htmx: assets.url("load-htmx.min.js"),
         operate_css: assets.url("operate.css"),

@@ -25,6 +25,8 @@ pub(crate) struct Brand {
     logo: Option<Logo>,
     /// The path of the style sheet with its colour.
     css: Option<String>,
+    #[serde(skip)]
+    pub colour: Option<Colour>,
 }
 
 #[derive(Debug, Clone, Serialize)]
@@ -46,6 +48,7 @@ impl Brand {
                 height: logo.height,
             }),
             css: hotel.colour.map(|colour| format!("/colours/{}.css", &colour.to_string()[1..])),
+            colour: hotel.colour,
         }
     }
 }

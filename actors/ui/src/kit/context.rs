@@ -16,12 +16,12 @@ use protocol::Timestamp;
 use render::Data;
 use serde::de::DeserializeOwned;
 
-use crate::kit::brand::Brand;
+use crate::kit::brand::{self, Brand};
 use crate::kit::choice::{self, Choice};
 use crate::kit::dependencies::Site;
 use crate::kit::error::PageError;
 use crate::kit::format::Locale;
-use crate::kit::frame::{LanguageLink, PageFrame};
+use crate::kit::frame::{InlineStyles, LanguageLink, PageFrame};
 use crate::kit::session::{Flash, Session};
 use crate::kit::{Fields, View, text};
 
@@ -70,6 +70,8 @@ pub(crate) struct PageContext {
     cross_site: bool,
     /// The response sets the session cookie.
     set_cookie: bool,
+    /// Set if the browser comes from elsewhere, and so is unlikely to have the style sheet.
+    style_nonce: Option<String>,
 }
 
 /// For `edge::Server::session_user`: the id of the user who is signed in according to the request's cookie.
@@ -122,6 +124,9 @@ impl PageContext {
             new_language: Some(choice).filter(|choice| choice.is_new),
             has_all_languages: false,
             cross_site: edge::csrf::is_cross_site(request, &site.dependencies.public_url),
+            style_nonce: (request.headers().get("sec-fetch-site"))
+                .filter(|origin| *origin != "same-origin")
+                .map(|_| token::random_secret("")),
         }
     }
 
@@ -291,6 +296,12 @@ impl PageContext {
             name: language.name(),
             href: choice::link(&self.uri, language),
         };
+        let brand = self.brand.clone().or_else(|| self.site.brand.get());
+        let colour = brand.as_ref().and_then(|brand| brand.colour);
+        let inline_styles = self
+            .style_nonce
+            .as_deref()
+            .map(|nonce| InlineStyles { nonce, colours: colour.map(brand::style_sheet).unwrap_or_default() });
         let frame = PageFrame {
             title,
             lang: locale.language.code(),
@@ -310,7 +321,8 @@ impl PageContext {
             url,
             canonical,
             texts: texts.links(),
-            brand: self.brand.clone().or_else(|| self.site.brand.get()),
+            brand,
+            inline_styles,
         };
         Ok(self.html(self.site.renderer(locale).render(template, &view.with("page", &frame))?))
     }
@@ -325,8 +337,8 @@ impl PageContext {
         self.with_session(response)
     }
 
-    /// The content security policy: no inline code or styles, photos over TLS, card details to the bank only. Only pages with
-    /// forms have the bank's script.
+    /// The content security policy: no inline code, no inline styles without the nonce, photos over TLS, card details to the bank
+    /// only. Only pages with forms have the bank's script.
     fn content_security_policy(&self) -> String {
         let bank = &self.site.dependencies.bank;
         let source = |url: &str| format!(" {}", origin(url));
@@ -342,8 +354,10 @@ impl PageContext {
             "" => "'none'".to_owned(),
             own => format!("{own} https://hooks.stripe.com").trim_start().to_owned(),
         };
+        let styles = self.style_nonce.as_ref().map(|nonce| format!(" style-src 'self' 'nonce-{nonce}';"));
+        let styles = styles.unwrap_or_default();
         format!(
-            "default-src 'self'; script-src 'self'{scripts}; frame-src {frames}; img-src 'self' data: https:; \
+            "default-src 'self';{styles} script-src 'self'{scripts}; frame-src {frames}; img-src 'self' data: https:; \
              connect-src 'self'{connections}; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
         )
     }

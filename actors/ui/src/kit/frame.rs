@@ -37,6 +37,16 @@ pub(crate) struct PageFrame<'a> {
     pub canonical: String,
     pub texts: TextLinks<'a>,
     pub brand: Option<Brand>,
+    pub inline_styles: Option<InlineStyles<'a>>,
+}
+
+/// The first page of a visit contains its style sheets, which saves a round trip before the first paint.
+#[derive(Serialize)]
+pub(crate) struct InlineStyles<'a> {
+    /// The content security policy allows only styles with this value.
+    pub nonce: &'a str,
+    /// The style sheet of the brand's colour, or nothing.
+    pub colours: String,
 }
 
 /// The same page in a language.
