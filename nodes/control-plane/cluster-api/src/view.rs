@@ -46,7 +46,8 @@ pub fn cluster(identity: &ClusterIdentity, records: Option<&State>, view: &Local
     problems.extend(attention::all_of(ProblemKind::Clock, attention::clocks(view)));
     let (violated, not_met_yet) = records.map(attention::unmet_rules).unwrap_or_default();
     problems.extend(attention::all_of(ProblemKind::Placement, violated));
-    let impaired = impaired || not_met_yet.is_some();
+    let has_no_directory = records.is_none() && !identity.single_node;
+    let impaired = impaired || not_met_yet.is_some() || has_no_directory;
     let impaired = impaired || !problems.is_empty() || groups.iter().any(|group| group.effects_held);
     let state = if impaired && state == ClusterState::Healthy { ClusterState::Degraded } else { state };
     let version =
@@ -87,7 +88,7 @@ pub fn cluster(identity: &ClusterIdentity, records: Option<&State>, view: &Local
         let lines = view.leader(group).into_iter().flat_map(|(_, leader)| &leader.attention);
         problems.extend(attention::all_of(kind, lines.map(|line| format!("{group}: {line}"))));
     }
-    let notes = attention::notes(&cluster, records.is_none() && !identity.single_node);
+    let notes = attention::notes(&cluster, has_no_directory);
     let attention =
         problems.iter().map(|problem| problem.detail.clone()).chain(not_met_yet).chain(notes).collect();
     ClusterResponse { problems, attention, ..cluster }

@@ -64,7 +64,7 @@ pub enum ClusterState {
     /// Guests can book, pay and get their mail, and every group has all its replicas
     Healthy,
     /// Every group serves, but a node or replica is missing, a health check fails, an upgrade is unfinished, a placement rule is not
-    /// met, or emails and payments are held back
+    /// met, the directory does not answer, or emails and payments are held back
     Degraded,
     /// At least one group does not serve
     Unavailable,

@@ -102,7 +102,8 @@ fn one_of_three_nodes_may_stop_and_none_of_two() {
     assert!(cluster.nodes.iter().all(|node| node.safe_to_stop && node.quorum == "quorum 2/3"));
     assert_eq!(cluster.groups[0].replicas.iter().map(|replica| replica.lag).collect::<Vec<_>>(), [0, 1, 2]);
 
-    let cluster = super::cluster(&identity(false), None, &view(&[("n1", true), ("n2", true), ("n3", false)]));
+    let view = view(&[("n1", true), ("n2", true), ("n3", false)]);
+    let cluster = super::cluster(&identity(false), Some(&records(Default::default())), &view);
     let safe: Vec<_> = cluster.nodes.iter().map(|node| (node.state, node.safe_to_stop)).collect();
     // Stopping a node that is down changes nothing.
     assert_eq!(safe, [(NodeState::Up, false), (NodeState::Up, false), (NodeState::Down, true)]);
@@ -114,7 +115,7 @@ fn one_of_three_nodes_may_stop_and_none_of_two() {
 fn a_node_that_is_reached_through_another_is_up_and_that_other_must_not_stop() {
     let mut view = view(&[("n1", true), ("n2", true), ("n3", true)]);
     status(&mut view, "n2").unconnected = vec!["n1".into()];
-    let cluster = super::cluster(&identity(false), None, &view);
+    let cluster = super::cluster(&identity(false), Some(&records(Default::default())), &view);
     let nodes: Vec<_> = cluster.nodes.iter().map(|node| (node.state, node.safe_to_stop)).collect();
     assert_eq!(nodes, [(NodeState::Up, true), (NodeState::Up, true), (NodeState::Up, false)]);
     assert_eq!(
@@ -139,6 +140,13 @@ fn without_a_majority_there_is_no_leader_even_if_one_is_reported() {
     assert_eq!(cluster.groups[0].leader, None);
     assert!(cluster.attention[0].starts_with("auth/0 has no leader"), "{:?}", cluster.attention);
     assert!(cluster.attention.iter().any(|sentence| sentence.starts_with("the directory is not responding")));
+}
+
+#[test]
+fn a_cluster_whose_directory_does_not_answer_is_degraded() {
+    let view = view(&[("n1", true), ("n2", true), ("n3", true)]);
+    let cluster = super::cluster(&identity(false), None, &view);
+    assert_eq!((cluster.state, cluster.problems.len()), (ClusterState::Degraded, 0));
 }
 
 #[test]
