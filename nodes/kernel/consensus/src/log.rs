@@ -25,6 +25,8 @@ use crate::types::{LogEntry, LogId, Types, Vote};
 /// Limits of the cache: entries, and bytes of their payloads.
 const RECENT_ENTRIES_MAX: usize = 8192;
 const RECENT_BYTES_MAX: usize = 2 << 20;
+/// The entries of a message are read so many at a time. All that it may have could be fifty times its length.
+const STEP_ENTRIES: u64 = 64;
 
 /// The part of the shared log that belongs to one group.
 #[derive(Clone)]
@@ -181,7 +183,16 @@ impl RaftLogReader<Types> for Log {
 
     /// As many entries as fit into a message, at least one.
     async fn limited_get_log_entries(&mut self, from: u64, to: u64) -> io::Result<Vec<LogEntry>> {
-        let mut entries = self.needed_entries(from, to)?;
+        let step = |from: u64| self.needed_entries(from, to.min(from + STEP_ENTRIES));
+        let mut entries = step(from)?;
+        let mut next = from + STEP_ENTRIES;
+        while next < to
+            && entries.len() as u64 == next - from
+            && entries.iter().map(size).sum::<usize>() < self.message_bytes_max
+        {
+            entries.extend(step(next)?);
+            next += STEP_ENTRIES;
+        }
         let mut bytes = 0;
         let fit = entries.iter().take_while(|entry| {
             let before = bytes;
