@@ -12,6 +12,7 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 use serde::{Serialize, de::DeserializeOwned};
 use store::{Batch, Fault, State};
+use tokio::sync::Notify;
 
 /// The rows that all accounts share.
 const SHARED: [&str; 3] = ["meta/", "event/", "later/"];
@@ -24,6 +25,8 @@ pub(crate) struct Database {
     transaction: Mutex<()>,
     /// How often the state was opened again after a failure.
     reopened: AtomicU64,
+    /// Notified after each transaction that has written, because it may have stored events.
+    pub written: Notify,
 }
 
 /// The reads and writes of one request.
@@ -36,7 +39,7 @@ pub(crate) struct Transaction<'a> {
 
 impl Database {
     pub fn new(state: Arc<dyn State>) -> Self {
-        Self { state, transaction: Mutex::default(), reopened: AtomicU64::new(0) }
+        Self { state, transaction: Mutex::default(), reopened: AtomicU64::new(0), written: Notify::new() }
     }
 
     /// Runs a transaction, and returns once everything that it has written or read is on disk. After an error nothing is written.
@@ -54,6 +57,10 @@ impl Database {
             let reopened = self.reopened.load(Ordering::SeqCst);
             let mut tx = Transaction { database: self, writes: BTreeMap::new(), account: None };
             let result = run(&mut tx)?;
+            if !tx.writes.is_empty() {
+                // The next transaction waits for this one.
+                self.written.notify_one();
+            }
             tx.commit()?;
             (result, reopened)
         };

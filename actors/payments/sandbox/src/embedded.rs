@@ -33,7 +33,6 @@ impl Default for Embedded {
             base_url: BASE_URL.to_owned(),
             refund_delay: Duration::ZERO,
             target: RwLock::default(),
-            request_done: tokio::sync::Notify::new(),
         })
     }
 }

@@ -150,18 +150,18 @@ pub(crate) fn list(tx: &Transaction<'_>, form: &Form) -> ApiResult {
     Ok(ApiResponse::ok(json!({"object": "list", "url": "/v1/refunds", "has_more": has_more, "data": data})))
 }
 
-/// Applies the status changes of refunds that are due.
-pub(crate) fn apply_due_changes(tx: &mut Transaction<'_>) -> Result<(), Fault> {
+/// Applies the status changes of refunds that are due. Returns whether one is not due yet.
+pub(crate) fn apply_due_changes(tx: &mut Transaction<'_>) -> Result<bool, Fault> {
     let now = format!("later/{:020}", now_millis());
     for (key, later) in tx.list::<DueChange>("later/", 50)? {
         if key.as_str() > now.as_str() {
-            break;
+            return Ok(true);
         }
         tx.remove(&key);
         tx.act_for_owner_of(&later.refund)?;
         change(tx, &later.refund, later.status)?;
     }
-    Ok(())
+    Ok(false)
 }
 
 /// Changes the status of a refund. One that has failed stays so.

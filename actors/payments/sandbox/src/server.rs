@@ -8,7 +8,6 @@ use poem::http::{Method, StatusCode};
 use poem::{Endpoint, IntoResponse, Request, Response};
 use serde_json::Value;
 use store::Fault as StoreFault;
-use tokio::sync::Notify;
 
 use crate::accounts::{self, KeyKind};
 use crate::database::{Database, Transaction};
@@ -32,8 +31,6 @@ pub(crate) struct Bank {
     pub base_url: String,
     pub refund_delay: Duration,
     pub target: RwLock<Option<WebhookTarget>>,
-    /// Notified after each request, because it may have stored events.
-    pub request_done: Notify,
 }
 
 /// A parsed request.
@@ -96,7 +93,6 @@ impl Api {
 impl Bank {
     pub fn execute(&self, request: &ApiRequest) -> ApiResponse {
         let result = self.database.transact(|tx| self.route(tx, request));
-        self.request_done.notify_one();
         result.unwrap_or_else(|fault| {
             tracing::error!(%fault, "the sandbox bank's store");
             server_error()
@@ -212,10 +208,10 @@ impl Bank {
         Ok(response)
     }
 
-    /// The oldest events, after due refunds have changed; events beyond `keep` are dropped.
-    pub fn due_events(&self, limit: usize, keep: usize) -> Result<Vec<(String, Value)>, StoreFault> {
+    /// The oldest events, after due refunds have changed; events beyond `keep` are dropped. Also whether a refund will change later.
+    pub fn due_events(&self, limit: usize, keep: usize) -> Result<(Vec<(String, Value)>, bool), StoreFault> {
         self.database.transact(|tx| {
-            refunds::apply_due_changes(tx)?;
+            let has_later_changes = refunds::apply_due_changes(tx)?;
             let mut events = tx.list::<Value>("event/", limit)?;
             if self.target().is_none() && events.len() == limit {
                 // Without a receiver the number of stored events is limited.
@@ -226,7 +222,7 @@ impl Bank {
                 }
                 events.drain(..surplus.min(events.len()));
             }
-            Ok(events)
+            Ok((events, has_later_changes))
         })
     }
 

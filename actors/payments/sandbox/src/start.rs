@@ -170,7 +170,6 @@ impl Sandbox {
             base_url: options.public_url.unwrap_or_else(|| base_url.clone()),
             refund_delay: options.refund_delay,
             target: RwLock::new(target),
-            request_done: tokio::sync::Notify::new(),
         });
         let (close, closed) = oneshot::channel::<()>();
         let api = Api(Arc::clone(&bank));

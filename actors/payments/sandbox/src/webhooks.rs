@@ -16,7 +16,7 @@ use crate::server::Bank;
 
 /// The poll interval while it is not empty.
 const TICK: Duration = Duration::from_millis(50);
-/// The poll interval while the queue is empty and there are no requests, because refunds still change on their own.
+/// The poll interval while the queue is empty, and a refund is to change on its own.
 const IDLE_TICK: Duration = Duration::from_secs(1);
 /// The deadline of one delivery.
 const TIMEOUT: Duration = Duration::from_secs(10);
@@ -64,18 +64,25 @@ pub(crate) async fn deliver(bank: Arc<Bank>) {
     let Ok(http) = http else { return tracing::error!("no HTTP client: webhooks are not delivered") };
     // The time of the next attempt and the number of attempts of each event; after a restart all are retried at once.
     let mut tried: BTreeMap<String, (u64, u32)> = BTreeMap::new();
-    let mut idle = false;
+    let (mut idle, mut has_later_changes) = (false, false);
     loop {
         if idle {
-            let _ = tokio::time::timeout(IDLE_TICK, bank.request_done.notified()).await;
+            tokio::select! {
+                () = bank.database.written.notified() => {}
+                () = tokio::time::sleep(IDLE_TICK), if has_later_changes => {}
+            }
         } else {
             tokio::time::sleep(TICK).await;
         }
         let due = Arc::clone(&bank);
         let due = tokio::task::spawn_blocking(move || due.due_events(BATCH + 200, QUEUE_MAX)).await;
         let due = match due {
-            Ok(Ok(due)) => due,
+            Ok(Ok((due, has_later))) => {
+                has_later_changes = has_later;
+                due
+            }
             Ok(Err(fault)) => {
+                has_later_changes = true;
                 tracing::error!(%fault, "the sandbox bank's store");
                 continue;
             }
