@@ -37,7 +37,6 @@ pub enum CertificateError {
 }
 
 /// A certificate and the key that it matches.
-#[derive(PartialEq)]
 pub(super) struct Pair {
     certificate: Vec<u8>,
     key: Vec<u8>,
@@ -47,7 +46,7 @@ pub(super) struct Pair {
 
 impl Tls {
     /// The interval at which the files are checked for changes.
-    pub const POLL: Duration = Duration::from_secs(1);
+    pub const POLL: Duration = Duration::from_secs(2);
 
     /// Checks that the files can be used now. Returns when the certificate expires.
     ///
@@ -66,10 +65,13 @@ impl Tls {
         self.read().map(|pair| (pair.not_before, pair.not_after))
     }
 
-    pub(super) fn read(&self) -> Result<Pair, CertificateError> {
+    fn contents(&self) -> Result<(Vec<u8>, Vec<u8>), CertificateError> {
         let read = |path| std::fs::read(path).map_err(unreadable);
-        let certificate = read(&self.certificate)?;
-        let key = read(&self.key)?;
+        Ok((read(&self.certificate)?, read(&self.key)?))
+    }
+
+    pub(super) fn read(&self) -> Result<Pair, CertificateError> {
+        let (certificate, key) = self.contents()?;
         let chain: Vec<_> =
             CertificateDer::pem_slice_iter(&certificate).collect::<Result<_, _>>().map_err(unreadable)?;
         let leaf = chain.first().ok_or_else(|| unreadable("the file has no certificate"))?;
@@ -94,8 +96,12 @@ impl Tls {
         let later = stream::unfold((self, first), |(files, in_use)| async move {
             loop {
                 tokio::time::sleep(Self::POLL).await;
+                let is_new = |(certificate, key): (Vec<u8>, Vec<u8>)| {
+                    certificate != in_use.certificate || key != in_use.key
+                };
                 // The health check reports files that cannot be used.
-                if let Some(new) = files.read().ok().filter(|new| *new != in_use && new.check_dates().is_ok())
+                if files.contents().is_ok_and(is_new)
+                    && let Some(new) = files.read().ok().filter(|new| new.check_dates().is_ok())
                 {
                     tracing::info!("reloaded the TLS certificate");
                     return Some((new.config(), (files, new)));
