@@ -62,7 +62,7 @@ pub use group::{BarrierStatus, QuarantineCause, RaftRole, Rehearsal, ReplicaStat
 pub use health::{BackupReport, Damage, DamageAdvice, FailingChecks, HealthCheck};
 pub use limits::Limits;
 pub use node::{
-    HostError, Launcher, Node, NodeOptions, NodeVacuums, ReplicaVacuum, active_groups, give_up_log,
+    HostError, Launcher, Node, NodeOptions, NodeVacuums, ReplicaVacuum, Rounds, active_groups, give_up_log,
     give_up_replica, skipped_turns,
 };
 pub use node_requests::Respond;

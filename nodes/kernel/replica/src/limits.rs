@@ -30,7 +30,7 @@ pub struct Limits {
     pub keys_per_caller_max: u32,
     /// How often a replica is reopened within a minute before it is quarantined.
     pub reopens_max: usize,
-    /// The pause between two steps of the task that verifies stored data. Each reads 128 rows of a state, or 16 of the log.
+    /// The average pause between two steps of the task that verifies stored data. Each reads 128 rows of a state, or 16 of the log.
     pub verify_pause: Duration,
     /// In a cluster: after so many entries, a group's log is truncated up to what its state has on disk.
     pub log_cut_every_entries: u64,

@@ -8,6 +8,7 @@ mod disk_faults;
 mod fairness;
 mod fenced_replicas;
 mod hibernation;
+mod idle;
 mod one_node;
 mod poison;
 mod previews;

@@ -12,7 +12,7 @@ use std::collections::{BTreeSet, HashMap};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::Ordering;
 use std::sync::{Arc, Weak};
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use store::{Fault, LocalVolume};
 
@@ -21,14 +21,16 @@ use super::{HostError, Node};
 use crate::health::{Damage, DamageAdvice};
 use crate::spawn;
 
-/// Rows of a state that are verified at a time.
+/// Rows of a state that are verified in a step.
 const STATE_ROWS: usize = 128;
-/// Rows of the log that are verified at a time.
+/// Rows of the log that are verified in a step.
 const LOG_ROWS: u64 = 16;
 /// The passes over a state begin as far apart as this many steps take, a day by default. That is time for 44 million rows of a node.
 const STATE_EVERY_STEPS: u32 = 345_600;
-/// The pause between two steps is so much longer while only the log is verified.
-const LOG_PAUSES: u32 = 8;
+/// So many steps of a state follow each other, and their pauses too. The log has one step in that time.
+const BURST: u32 = 8;
+/// The steps of the log that make up for the rest of an idle node, at most.
+const LOG_STEPS_MAX: u32 = 16;
 
 /// Marks the replicas of a stopped node whose log is damaged, and sets the log aside. The replicas are not opened again:
 /// they are announced as damaged, and the directory replaces them. Returns the directory with the damaged files.
@@ -134,40 +136,47 @@ impl Node {
 async fn verify(node: Weak<Node>) {
     let mut log_row = 0;
     let mut verified_at: HashMap<String, Instant> = HashMap::new();
+    let Some((pause, mut rounds)) =
+        node.upgrade().map(|node| (node.options.limits.verify_pause, node.rounds()))
+    else {
+        return;
+    };
     loop {
-        let Some((mut groups, state_every)) = node.upgrade().map(|node| {
-            (
-                node.handles().into_keys().collect::<Vec<_>>(),
-                node.options.limits.verify_pause * STATE_EVERY_STEPS,
-            )
-        }) else {
+        let Some(mut groups) = node.upgrade().map(|node| Vec::from_iter(node.handles().into_keys())) else {
             return;
         };
-        verified_at.retain(|_, at| at.elapsed() < state_every);
+        verified_at.retain(|_, at| at.elapsed() < pause * STATE_EVERY_STEPS);
         groups.retain(|group| !verified_at.contains_key(group));
-        let log_pauses = if groups.is_empty() { LOG_PAUSES } else { 1 };
+        let log_pause = if groups.is_empty() { pause * BURST } else { pause };
+        rounds.stay_awake(!groups.is_empty());
         for group in groups {
             let begun = Instant::now();
-            if verify_state(&node, &group).await {
+            if verify_state(&node, &group, pause).await {
                 verified_at.insert(group, begun);
             }
         }
-        if !pause(&node, log_pauses).await {
-            return;
-        }
-        let Some(log) = node.upgrade().map(|node| Arc::clone(&node.options.log)) else { return };
-        let verified = spawn::blocking(move || log.verify(log_row, LOG_ROWS)).await;
+        let begun = Instant::now();
+        rounds.next(log_pause).await;
+        let steps = (begun.elapsed().div_duration_f64(log_pause) as u32).clamp(1, LOG_STEPS_MAX);
+        let Some(log) = with_sound_log(&node).await.map(|node| Arc::clone(&node.options.log)) else { return };
+        let verified = spawn::blocking(move || log.verify(log_row, LOG_ROWS * u64::from(steps))).await;
         log_row = verified.ok().and_then(Result::ok).flatten().unwrap_or_default();
     }
 }
 
 /// Verifies the state of a replica. Returns whether it was read up to its end, or found to be damaged.
-async fn verify_state(node: &Weak<Node>, group: &str) -> bool {
-    while pause(node, 1).await {
-        let state = node.upgrade().and_then(|node| node.with_handle(group, |handle| handle.state())?);
+async fn verify_state(node: &Weak<Node>, group: &str, pause: Duration) -> bool {
+    tokio::time::sleep(pause).await;
+    loop {
+        let state =
+            with_sound_log(node).await.and_then(|node| node.with_handle(group, |handle| handle.state())?);
         let Some(state) = state else { return false };
-        match spawn::blocking(move || state.verify(STATE_ROWS)).await {
-            Ok(Ok(true)) => {}
+        // Flushes wait for one step only.
+        let burst = move || {
+            (0..BURST).try_fold(true, |has_more, _| Ok::<_, Fault>(has_more && state.verify(STATE_ROWS)?))
+        };
+        match spawn::blocking(burst).await {
+            Ok(Ok(true)) => tokio::time::sleep(pause * BURST).await,
             Ok(Ok(false)) => return true,
             Ok(Err(fault)) => {
                 if let Some(node) = node.upgrade() {
@@ -181,16 +190,13 @@ async fn verify_state(node: &Weak<Node>, group: &str) -> bool {
             Err(_) => return false,
         }
     }
-    false
 }
 
-/// Waits before the next rows are verified, and replaces the log if it is damaged. Returns whether the node still exists.
-async fn pause(node: &Weak<Node>, pauses: u32) -> bool {
-    let Some(pause) = node.upgrade().map(|node| node.options.limits.verify_pause) else { return false };
-    tokio::time::sleep(pause * pauses).await;
-    let Some(node) = node.upgrade() else { return false };
+/// Replaces the log if it is damaged. Returns the node if it still exists.
+async fn with_sound_log(node: &Weak<Node>) -> Option<Arc<Node>> {
+    let node = node.upgrade()?;
     if let Err(error) = node.replace_damaged_log().await {
         tracing::error!(%error, "the damaged log cannot be replaced yet");
     }
-    true
+    Some(node)
 }

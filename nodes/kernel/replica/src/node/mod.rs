@@ -2,7 +2,7 @@
 //!
 //! [`Node`] and its parts: creating and opening replicas (`hosting`, `launch`, `files`, `stored`), routes to groups
 //! (`routing`), the exchange with other nodes (`membership`, `fenced`, `skipped`), changes of leaders (`succession`, `clock`),
-//! checks (`integrity`, `divergence`, `rollback`, `progress`, `readiness`), and upkeep (`vacuum`, `upgrade`).
+//! checks (`integrity`, `divergence`, `rollback`, `progress`, `readiness`), and upkeep (`vacuum`, `upgrade`, `rounds`).
 
 mod clock;
 mod copies;
@@ -18,6 +18,7 @@ mod outbox_rows;
 mod progress;
 mod readiness;
 mod rollback;
+mod rounds;
 mod routing;
 mod skipped;
 mod stored;
@@ -49,6 +50,7 @@ use crate::supervision::ReplicaHandle;
 pub use integrity::{active_groups, give_up_log, give_up_replica, skipped_turns};
 use launch::LaunchOptions;
 pub use launch::Launcher;
+pub use rounds::Rounds;
 use stored::StoredReplicas;
 pub use vacuum::{NodeVacuums, ReplicaVacuum};
 

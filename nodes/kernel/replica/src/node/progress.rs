@@ -7,6 +7,7 @@ use std::time::{Duration, Instant};
 use super::Node;
 use crate::health::{FailingChecks, HealthCheck};
 use crate::spawn;
+use crate::supervision::ReplicaHandle;
 
 /// Progress is sampled so often within `stall_max`.
 const SAMPLES: u32 = 4;
@@ -38,7 +39,10 @@ impl Node {
     /// Announces the state of the backups that this node makes.
     pub fn report_backup(&self, report: crate::BackupReport) {
         *self.backup.lock().unwrap_or_else(PoisonError::into_inner) = Some(report);
-        self.changes.notify();
+        // On a single node, it would only wake the background loops.
+        if self.cluster.get().is_some() {
+            self.changes.notify();
+        }
     }
 
     /// The last report of this node.
@@ -113,10 +117,16 @@ impl Node {
 
 async fn watch(node: Weak<Node>, every: Duration) {
     let mut positions = Positions::new();
-    loop {
-        tokio::time::sleep(every).await;
+    while let Some(tick) = node.upgrade().map(|node| node.tick(every)) {
+        tick.await;
         let Some(node) = node.upgrade() else { return };
         node.report_health(HealthCheck::Disk, node.check_disk());
         node.report_health(HealthCheck::Replication, node.check_replication(&mut positions));
+        // Any read may find damage, and has no way to report it.
+        let is_damaged =
+            |handle: &ReplicaHandle| handle.state().is_some_and(|state| state.damage().is_some());
+        if node.cluster.get().is_none() && node.handles().values().any(is_damaged) {
+            node.wake_rounds();
+        }
     }
 }

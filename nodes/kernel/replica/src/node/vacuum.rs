@@ -179,9 +179,17 @@ async fn run(weak: Weak<Node>) {
     let mut log_is_due = false;
     let mut log_vacuumed_at = Instant::now();
     let mut failed_at = None::<Instant>;
+    let Some((wake, mut rounds)) = weak.upgrade().map(|node| (Arc::clone(&node.vacuums.wake), node.rounds()))
+    else {
+        return;
+    };
     loop {
-        let Some(wake) = weak.upgrade().map(|node| Arc::clone(&node.vacuums.wake)) else { return };
-        let _ = tokio::time::timeout(EVERY, wake.notified()).await;
+        rounds.stay_awake(failed_at.is_some());
+        tokio::select! {
+            biased;
+            () = wake.notified() => {}
+            () = rounds.next(EVERY) => {}
+        }
         let Some(node) = weak.upgrade() else { return };
         let is_urgent = node.vacuums.is_urgent.swap(false, Ordering::AcqRel);
         let reading = Arc::clone(&node);
