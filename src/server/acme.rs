@@ -86,9 +86,12 @@ impl Renewal {
         let mut next_order = Instant::now();
         // Kept until it is stored: authorities limit the certificates of a name.
         let mut ordered = None;
+        let mut rounds = self.node.rounds();
         loop {
             let is_current = self.install(&mut known, &mut is_installed).await.is_ok();
-            if is_installed && !self.is_due() {
+            let is_valid = is_installed && !self.is_due();
+            rounds.stay_awake(!is_valid);
+            if is_valid {
                 (failure, backoff, ordered) = (None, BACKOFF_SECS.into_iter(), None);
             } else if !self.node.leads(crate::IN_CHARGE) {
                 (failure, backoff) = (None, BACKOFF_SECS.into_iter());
@@ -119,7 +122,7 @@ impl Renewal {
             if known.is_some() {
                 self.node.report_health(HealthCheck::Certificate, self.health(failure.as_deref()));
             }
-            tokio::time::sleep(POLL).await;
+            rounds.next(POLL).await;
         }
     }
 

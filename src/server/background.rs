@@ -82,7 +82,7 @@ impl Server {
 
     /// Resolves when the stored settings have changed. Effects are paused then, and the process has to start again.
     pub async fn settings_changed(&self) {
-        self.reload.due().await;
+        self.reload.due(self.node.rounds()).await;
         tracing::info!("the stored settings have changed: starting again");
         self.stop_background();
         self.instance.pause_effects(true);

@@ -76,7 +76,7 @@ async fn watch_bank(node: Arc<Node>, signals: payments::BankSignals) {
         let failure =
             signals.failure().map(|why| format!("guests cannot pay or be refunded ({why}): {advice}"));
         node.report_health(HealthCheck::Bank, failure.map_or(Ok(()), Err));
-        tokio::time::sleep(READ_EVERY).await;
+        node.tick(READ_EVERY).await;
     }
 }
 
@@ -94,8 +94,18 @@ async fn probe(mailer: &Mailer) -> Result<(), String> {
 
 async fn watch_certificate(node: Arc<Node>, check: HealthCheck, files: Tls) {
     let path = files.certificate.display();
+    let mut passed = None;
     loop {
-        let soon = Timestamp::wall_clock().seconds() + EXPIRY_DAYS * 86_400;
+        let now = Timestamp::wall_clock().seconds();
+        // Parsing costs far more than this, and a sound certificate is weeks from its expiry.
+        let modified = [&files.certificate, &files.key]
+            .map(|file| file.metadata().and_then(|found| found.modified()).ok());
+        let subject = Some((modified, now / 60));
+        if passed == subject {
+            node.tick(READ_EVERY).await;
+            continue;
+        }
+        let soon = now + EXPIRY_DAYS * 86_400;
         let result = match files.check() {
             Ok(expiry) if expiry.as_second() > soon => Ok(()),
             Ok(expiry) => {
@@ -103,7 +113,8 @@ async fn watch_certificate(node: Arc<Node>, check: HealthCheck, files: Tls) {
             }
             Err(why) => Err(format!("the certificate {path} {why}: replace the files; no restart is needed")),
         };
+        passed = subject.filter(|_| result.is_ok());
         node.report_health(check, result);
-        tokio::time::sleep(READ_EVERY).await;
+        node.tick(READ_EVERY).await;
     }
 }

@@ -128,6 +128,7 @@ impl Instance {
     pub(crate) async fn watch(self: Arc<Self>, every: Duration) {
         let mut has_news = false;
         let mut paused_peers = 0;
+        let mut rounds = self.node.rounds().at_least_every(every);
         loop {
             if self.data.metadata().instance.takes_over {
                 if let Err(error) = self.take_over_at_start().await {
@@ -145,9 +146,15 @@ impl Instance {
                 if reads || !self.is_acting() || probes.failed.is_some() {
                     self.check(&mut probes, reads).await;
                 }
+                rounds.stay_awake(probes.failed.is_some());
             }
+            rounds.stay_awake(!self.is_acting());
             let news = self.bank.signals().newer_epoch();
-            has_news = tokio::time::timeout(every.min(CHECK_EVERY_MAX), news).await.is_ok();
+            has_news = tokio::select! {
+                biased;
+                _ = news => true,
+                () = rounds.next(every.min(CHECK_EVERY_MAX)) => false,
+            };
         }
     }
 

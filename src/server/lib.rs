@@ -330,7 +330,7 @@ impl Server {
         self.unless_stopped("auth", trust::fetch_keys(&self.client, &self.data, &self.verifier).await)?;
         let client = self.client.clone();
         let data = Arc::clone(&self.data);
-        tokio::spawn(trust::keep_fetching_keys(client, data, Arc::clone(&self.verifier)));
+        tokio::spawn(trust::keep_fetching_keys(client, data, Arc::clone(&self.verifier), node.rounds()));
         single_node::host(node, &shards, others).await
     }
 
@@ -350,8 +350,10 @@ impl Server {
     /// Resolves when the log could not be written for longer than `log_failure_max` of `[limits]`, with the reason. A full
     /// disk is no reason: searches are answered meanwhile, and the disk is used again once it has space.
     pub async fn log_lost(&self) -> anyhow::Error {
+        let mut rounds = self.node.rounds();
         loop {
-            tokio::time::sleep(Duration::from_secs(1)).await;
+            rounds.stay_awake(self.log.failing_since().is_some());
+            rounds.next(Duration::from_secs(1)).await;
             if let Some((since, fault @ store::Fault::Io(_))) = self.log.failing_since()
                 && since.elapsed() > self.settings.limits.log_failure_max.0
             {

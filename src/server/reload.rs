@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use protocol::Timestamp;
+use replica::Rounds;
 use tokio::sync::Notify;
 
 use crate::sealed::{self, SealedValues};
@@ -40,9 +41,12 @@ impl Reload {
     }
 
     /// Resolves when the store has other settings.
-    pub async fn due(&self) {
+    pub async fn due(&self, mut rounds: Rounds) {
         while !self.is_due().await.unwrap_or(false) {
-            let _ = tokio::time::timeout(POLL, self.saved.notified()).await;
+            tokio::select! {
+                () = self.saved.notified() => {}
+                () = rounds.next(POLL) => {}
+            }
         }
     }
 

@@ -8,6 +8,7 @@ use contracts::users::HasHadAdministrator;
 use group::{Call, Client, Credentials, Failure, Unavailable, Why};
 use local_files::{AdminFile, write_private};
 use protocol::Timestamp;
+use replica::Rounds;
 use token::{ClusterKey, Verifier};
 
 use super::data_dir::DataDir;
@@ -40,14 +41,19 @@ pub async fn fetch_keys(client: &Client, data: &DataDir, verifier: &Verifier) ->
 
 /// Fetches keys, revocations and operators repeatedly, for ever. While `auth` cannot be reached, the known ones stay in use.
 /// Operators are stored, so that this node verifies them after a restart too.
-pub async fn keep_fetching_keys(client: Client, data: Arc<DataDir>, verifier: Arc<Verifier>) {
+pub async fn keep_fetching_keys(
+    client: Client,
+    data: Arc<DataDir>,
+    verifier: Arc<Verifier>,
+    mut rounds: Rounds,
+) {
     let name = data.node_name();
-    let mut failing = false;
+    let mut failures = 0_u32;
     let mut to_store = !verifier.operators().is_empty();
     loop {
         match auth::refresh_verifier(&client, &data.key, &name, &verifier).await {
             Ok(changed) => {
-                failing = false;
+                failures = 0;
                 if changed || to_store {
                     let stored = operators::store(&data.path, &data.key, &verifier).await;
                     if let Err(error) = &stored {
@@ -55,13 +61,14 @@ pub async fn keep_fetching_keys(client: Client, data: Arc<DataDir>, verifier: Ar
                     }
                     to_store = stored.is_err();
                 }
-                tokio::time::sleep(PUBLISH_EVERY).await;
+                rounds.next(PUBLISH_EVERY).await;
             }
             Err(failure) => {
-                if !failing && verifier.has_keys() {
+                failures = failures.saturating_add(1);
+                // A server that stops wakes this loop, and causes one failure.
+                if failures == 2 && verifier.has_keys() {
                     tracing::warn!(%failure, "fetching keys and revocations failed; the known ones stay in use");
                 }
-                failing = true;
                 tokio::time::sleep(if verifier.has_keys() { PUBLISH_EVERY } else { FIRST_KEYS_EVERY }).await;
             }
         }

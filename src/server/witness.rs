@@ -166,6 +166,7 @@ impl Witnesses {
     pub async fn watch(mut self) {
         let all = self.inquiry.is_open;
         let mut last_round = SystemTime::now();
+        let mut rounds = self.node.rounds().at_least_every(self.mark_every);
         loop {
             let now = SystemTime::now();
             if all.any() && now.duration_since(last_round).is_ok_and(|passed| passed > STANDSTILL) {
@@ -187,7 +188,8 @@ impl Witnesses {
                 }
                 self.instance.set_waiting(false);
             }
-            tokio::time::sleep(if waits { POLL_WAITING } else { POLL }).await;
+            rounds.stay_awake(waits || round.is_err() || self.inquiry.is_open.any());
+            rounds.next(if waits { POLL_WAITING } else { POLL }).await;
         }
     }
 

@@ -20,6 +20,7 @@ use domain::UserId;
 use group::{Call, Credentials};
 use language::Locale;
 use protocol::Timestamp;
+use replica::Rounds;
 use serde::{Deserialize, Serialize};
 use services::ServiceDependencies;
 use ui::installation::Problem;
@@ -98,7 +99,7 @@ pub(crate) fn run(server: &Server) -> impl Future<Output = ()> + use<> {
         has_shared: false,
         retry_at: now,
     };
-    let reports = Box::pin(reporter.run());
+    let reports = Box::pin(reporter.run(server.node.rounds().at_least_every(server.settings.alerts.after.0)));
     let heartbeats = heartbeat::run(
         server.settings.alerts.clone(),
         Arc::clone(&server.node),
@@ -110,7 +111,7 @@ pub(crate) fn run(server: &Server) -> impl Future<Output = ()> + use<> {
 }
 
 impl Reporter {
-    async fn run(mut self) {
+    async fn run(mut self, mut rounds: Rounds) {
         let mut pacing = Pacing::new(self.settings.alerts.after.0);
         let mut before = (Instant::now(), Timestamp::wall_clock());
         let mut records_due_at = Instant::now();
@@ -124,12 +125,15 @@ impl Reporter {
                 self.read_recipients(&cluster).await;
                 self.report(&cluster, &mut pacing, step).await;
                 self.save();
+                rounds.stay_awake(
+                    !cluster.problems.is_empty() || !pacing.is_idle() || !self.stored.ledger.is_idle(),
+                );
                 if !cluster.problems.is_empty() || now.0 >= records_due_at {
                     self.observer.read_records(&self.sealed.call()).await;
                     records_due_at = now.0 + RECORDS_EVERY;
                 }
             }
-            tokio::time::sleep(TICK).await;
+            rounds.next(TICK).await;
         }
     }
 

@@ -99,6 +99,11 @@ impl Pacing {
         Self { after, kinds: BTreeMap::new(), quiet: Default::default() }
     }
 
+    /// Whether no time is being counted.
+    pub fn is_idle(&self) -> bool {
+        self.kinds.is_empty()
+    }
+
     /// Notes the kinds that are present, `step` after the last call. Every node does so, because it may have to report next.
     pub fn observe(&mut self, ledger: &Ledger, present: &BTreeSet<ProblemKind>, step: Span) {
         for (kind, seen) in &mut self.kinds {

@@ -46,6 +46,7 @@ impl TargetEpochs {
         let mut known_activity = None;
         let mut compared_at = Instant::now();
         let mut is_wanted = false;
+        let mut rounds = self.node.rounds();
         while self.settings.enabled {
             let epoch = self.data.metadata().instance.epoch;
             // A booking reaches `events` at once, also one that a channel manager has brought.
@@ -61,7 +62,13 @@ impl TargetEpochs {
             }
             let is_outdated = !is_due && compared_at.elapsed() >= every;
             self.node.doubt().services.send_replace(if is_outdated { SELLING } else { &[] });
-            is_wanted = tokio::time::timeout(POLL, self.node.doubt().matters.notified()).await.is_ok();
+            let left = if is_outdated { pause } else { every }.saturating_sub(compared_at.elapsed());
+            is_wanted = tokio::select! {
+                biased;
+                () = self.node.doubt().matters.notified() => true,
+                () = rounds.next(POLL) => false,
+                () = tokio::time::sleep(left.max(POLL)) => false,
+            };
         }
     }
 

@@ -14,7 +14,8 @@ use anyhow::{Context, bail};
 use group::engine::AHEAD_MAX_MILLIS;
 use group::{Call, Credentials};
 use local_files::{LOCAL_CLUSTER_FILE, write_private};
-use protocol::{Timestamp, clock};
+use protocol::Timestamp;
+use protocol::clock::{self, Basis};
 use replica::Node;
 use tokio::task::JoinHandle;
 use tokio::time::Instant;
@@ -24,9 +25,13 @@ use crate::settings::Settings;
 const FILE: &str = "clock";
 const CONFIRMED_FILE: &str = "clock-confirmed";
 /// How often the clock is checked.
-const CHECK_EVERY: Duration = Duration::from_secs(1);
+const CHECK_EVERY: Duration = Duration::from_secs(5);
+/// How often a node that does not rest looks whether its time is uncertain.
+const POLL: Duration = Duration::from_secs(1);
 /// How often the time is written, in checks.
-const CHECKS_PER_WRITE: u32 = 60;
+const CHECKS_PER_WRITE: u32 = 12;
+/// A longer time between two checks, in milliseconds, means that the clock has jumped or the machine has stood still.
+const GAP_MILLIS_MAX: u64 = 15_000;
 /// The pause between two rounds of questions to witnesses.
 const ASK_EVERY: Duration = Duration::from_secs(5);
 /// Maximum time for setting back the clock of a group at the start.
@@ -145,7 +150,7 @@ pub struct Watch {
 
 impl Watch {
     pub fn start(data: &Path, settings: &Settings, node: &Arc<Node>, tokens: &Arc<dyn Credentials>) -> Self {
-        let watching = watch(data.to_owned());
+        let watching = watch(data.to_owned(), Arc::clone(node));
         let asking = keep_asking(settings.clone(), Arc::clone(node), Arc::clone(tokens));
         let task = tokio::spawn(async move {
             tokio::join!(watching, asking);
@@ -161,11 +166,19 @@ impl Drop for Watch {
     }
 }
 
-async fn watch(data: PathBuf) {
+async fn watch(data: PathBuf, node: Arc<Node>) {
+    let mut checked_at = clock::wall_clock();
     let mut reported = None;
     let mut checks = 0;
     loop {
         let basis = clock::status().basis;
+        let before = std::mem::replace(&mut checked_at, clock::wall_clock());
+        if basis != Basis::WallClock
+            || reported != Some(basis)
+            || checked_at.abs_diff(before) > GAP_MILLIS_MAX
+        {
+            node.wake_rounds();
+        }
         if reported != Some(basis) {
             match replica::clock_problem() {
                 Some(problem) => tracing::error!(problem, "the clock of this machine may be wrong"),
@@ -179,13 +192,15 @@ async fn watch(data: PathBuf) {
             let data = data.clone();
             let _ = tokio::task::spawn_blocking(move || write(&data)).await;
         }
-        tokio::time::sleep(CHECK_EVERY).await;
+        node.tick(CHECK_EVERY).await;
     }
 }
 
 async fn keep_asking(settings: Settings, node: Arc<Node>, tokens: Arc<dyn Credentials>) {
+    let mut rounds = node.rounds();
     loop {
-        tokio::time::sleep(CHECK_EVERY).await;
+        rounds.stay_awake(clock::is_uncertain());
+        rounds.next(POLL).await;
         if !clock::is_uncertain() {
             continue;
         }

@@ -82,7 +82,12 @@ impl RunningNode {
         server.start_background(true);
         let client = server.client.clone();
         let verifier = Arc::clone(&server.verifier);
-        let keys = tokio::spawn(trust::keep_fetching_keys(client, Arc::clone(&server.data), verifier));
+        let keys = tokio::spawn(trust::keep_fetching_keys(
+            client,
+            Arc::clone(&server.data),
+            verifier,
+            server.node.rounds(),
+        ));
         let certificate = node
             .identity
             .tls

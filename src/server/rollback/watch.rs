@@ -19,6 +19,8 @@ use crate::settings::Backups;
 use crate::{Server, restore};
 
 const POLL: Duration = Duration::from_secs(1);
+/// A command stages groups from another process.
+const STAGED_POLL: Duration = Duration::from_secs(5);
 const TIMEOUT: Duration = Duration::from_secs(10);
 /// The pause after a backup could not be restored.
 const RETRY: Duration = Duration::from_secs(30);
@@ -53,7 +55,7 @@ impl Server {
     /// Resolves when a group was staged. The process has to start again then.
     pub async fn rollback_staged(&self) {
         while !self.data.path.join(super::STAGED).exists() || super::staged(&self.data).is_empty() {
-            tokio::time::sleep(POLL).await;
+            self.node.tick(STAGED_POLL).await;
         }
         tracing::warn!("a group was restored from its backup: starting again");
     }
@@ -61,8 +63,9 @@ impl Server {
 
 impl Watch {
     async fn stage_damaged(&self) {
+        let mut rounds = self.node.rounds();
         while self.backups.enabled && self.data.metadata().node.is_none() {
-            tokio::time::sleep(POLL).await;
+            rounds.next(POLL).await;
             let rollbacks = self.data.metadata().rollbacks;
             let now = Timestamp::wall_clock();
             let mut due = self.node.damaged_groups();
@@ -71,6 +74,7 @@ impl Watch {
                 crate::damage::is_restored_alone(group)
                     && last.is_none_or(|at| at.plus_secs(PAUSE_SECS) < now)
             });
+            rounds.stay_awake(!due.is_empty());
             // The latest backup of an instance that was replaced is its successor's.
             if due.is_empty() || !self.instance.is_acting() {
                 continue;
@@ -98,6 +102,7 @@ impl Watch {
     /// In a cluster, a restore may add rollbacks after the start.
     async fn reindex_restored(&self) {
         let mut reindexed = BTreeSet::new();
+        let mut rounds = self.node.rounds();
         loop {
             for (group, rollback) in self.data.metadata().rollbacks {
                 let is_done = match group.as_str() {
@@ -105,6 +110,7 @@ impl Watch {
                     SEARCH => self.reindex(&mut reindexed).await,
                     _ => true,
                 };
+                rounds.stay_awake(!is_done);
                 if is_done {
                     // If this fails, the step is repeated, which does no harm.
                     let _ = self.data.update_metadata(|metadata| {
@@ -112,7 +118,7 @@ impl Watch {
                     });
                 }
             }
-            tokio::time::sleep(POLL).await;
+            rounds.next(POLL).await;
         }
     }
 
