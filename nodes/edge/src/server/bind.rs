@@ -22,9 +22,9 @@ use super::{Server, Settings, ShutdownSignal, builtin};
 use crate::metrics::Metrics;
 
 /// The interval of metrics upkeep.
-const UPKEEP_INTERVAL: Duration = Duration::from_secs(5);
+const UPKEEP_INTERVAL: Duration = Duration::from_secs(30);
 /// Idle addresses are removed from the rate limiter every so many upkeep intervals.
-const FORGET_IDLE_EVERY: u32 = 12;
+const FORGET_IDLE_EVERY: u32 = 2;
 /// The maximum number of connections to the address for metrics.
 const METRICS_CONNECTIONS_MAX: usize = 32;
 /// The same for the port that redirects.

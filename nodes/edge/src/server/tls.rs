@@ -45,8 +45,10 @@ pub(super) struct Pair {
 }
 
 impl Tls {
-    /// The interval at which the files are checked for changes.
-    pub const POLL: Duration = Duration::from_secs(2);
+    /// The interval at which the files are checked for changes while the certificate in use is not valid.
+    pub const POLL: Duration = Duration::from_secs(1);
+    /// The same while it is.
+    const RENEWAL_POLL: Duration = Duration::from_secs(5);
 
     /// Checks that the files can be used now. Returns when the certificate expires.
     ///
@@ -95,7 +97,8 @@ impl Tls {
         let initial = stream::iter([first.config()]);
         let later = stream::unfold((self, first), |(files, in_use)| async move {
             loop {
-                tokio::time::sleep(Self::POLL).await;
+                let pause = if in_use.check_dates().is_ok() { Self::RENEWAL_POLL } else { Self::POLL };
+                tokio::time::sleep(pause).await;
                 let is_new = |(certificate, key): (Vec<u8>, Vec<u8>)| {
                     certificate != in_use.certificate || key != in_use.key
                 };
