@@ -15,8 +15,11 @@ use commands::{Command, process};
 fn main() -> ExitCode {
     let command = Command::parse();
     globals::start_logs();
-    if command.is_server() {
+    if command.is_server() || command.is_drill() {
         globals::allocate_large_blocks_from_system();
+    }
+    if command.is_drill() {
+        globals::return_memory_at_once();
     }
     if let Err(error) = command.become_owner() {
         return process::fail(&error);

@@ -34,7 +34,7 @@ pub struct Arguments {
 }
 
 /// sled's cache for a store that is read once.
-const CACHE_BYTES: u64 = 32 << 20;
+const CACHE_BYTES: u64 = 8 << 20;
 
 /// Runs the command. Fails if an invariant is violated, or something could not be checked.
 pub async fn run(arguments: Arguments) -> anyhow::Result<()> {

@@ -124,6 +124,12 @@ impl Command {
         matches!(self, Self::Serve(_) | Self::Node(_))
     }
 
+    /// Whether the command restores a backup for a trial, which it may do beside the server.
+    #[must_use]
+    pub fn is_drill(&self) -> bool {
+        matches!(self, Self::Backup(backup::Arguments::Verify { drill: true, .. }))
+    }
+
     /// If root runs a command that writes to a data directory, switches to that directory's owner. Call it before any thread starts.
     ///
     /// # Errors

@@ -26,6 +26,8 @@ use crate::instance::InstanceMetadata;
 use crate::settings::{Settings, stored};
 
 const CACHE_BYTES: u64 = 32 << 20;
+/// For rows that are written once and in order. A drill runs beside the server, and has to leave it the memory.
+const FILL_CACHE_BYTES: u64 = 4 << 20;
 
 /// Restores an archive for `auberge serve --nodes`: the stores into the directory of the first node, and the cluster key
 /// into the authority's folder, from which the other nodes get it.
@@ -305,8 +307,12 @@ impl Archive<'_> {
 }
 
 pub(crate) fn open_store(data: &Path, group: &str) -> anyhow::Result<store::Disk> {
+    open_with_cache(data, group, CACHE_BYTES)
+}
+
+fn open_with_cache(data: &Path, group: &str, cache_bytes: u64) -> anyhow::Result<store::Disk> {
     let is_finished = services::stored(service_of(group)).map(|service| service.is_finished);
-    store::Disk::open_with(&store_of(data, group), CACHE_BYTES, is_finished.unwrap_or(|_, _| false))
+    store::Disk::open_with(&store_of(data, group), cache_bytes, is_finished.unwrap_or(|_, _| false))
         .map_err(|fault| anyhow::anyhow!("{group}: {fault}"))
 }
 
@@ -316,7 +322,7 @@ fn fill(
     group: &str,
     data: &Path,
 ) -> anyhow::Result<store::Disk> {
-    let disk = open_store(data, group)?;
+    let disk = open_with_cache(data, group, FILL_CACHE_BYTES)?;
     let filled = store::State::replace(&disk, rows).and_then(|()| store::State::flush(&disk));
     filled.map_err(|fault| anyhow::anyhow!("{group}: {fault}"))?;
     Ok(disk)
