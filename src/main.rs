@@ -26,7 +26,8 @@ fn main() -> ExitCode {
     }
     process::keep_files_private();
     process::raise_descriptor_limit();
-    let runtime = match tokio::runtime::Builder::new_multi_thread().enable_all().build() {
+    let mut runtime = tokio::runtime::Builder::new_multi_thread();
+    let runtime = match runtime.enable_all().on_thread_park(globals::return_free_memory).build() {
         Ok(runtime) => runtime,
         Err(error) => return process::fail(&error.into()),
     };

@@ -3,9 +3,11 @@
 //! Every request passes through both, and their code is compiled in the crate that installs them. Release builds optimise the
 //! command line for size, so both live in this separate crate.
 
+use std::cell::Cell;
 use std::io::IsTerminal;
 use std::os::unix::process::CommandExt;
 use std::process::Command;
+use std::time::{Duration, Instant};
 
 use tracing::{Level, Metadata};
 use tracing_subscriber::Layer;
@@ -42,6 +44,19 @@ pub fn allocate_large_blocks_from_system() {
 /// Has the allocator return free memory at once instead of after some seconds. That lowers the peak by a quarter, for more system calls.
 pub fn return_memory_at_once() {
     mimalloc::option_set(mimalloc::sys::mi_option_purge_delay, 0);
+}
+
+/// Returns the free memory of this thread to the system, once a minute. To be called when it runs out of work: the allocator does so by
+/// itself only while a thread keeps allocating.
+pub fn return_free_memory() {
+    const EVERY: Duration = Duration::from_secs(60);
+    thread_local! {
+        static RETURNED_AT: Cell<Instant> = Cell::new(Instant::now());
+    }
+    if RETURNED_AT.get().elapsed() >= EVERY {
+        mimalloc::collect(true);
+        RETURNED_AT.set(Instant::now());
+    }
 }
 
 /// Starts logging to stderr: text on a terminal, JSON elsewhere. `AUBERGE_LOG` sets the levels, such as `info,mesh=debug`.
