@@ -16,6 +16,7 @@ use crate::frame::{access, clock, zone};
 use crate::hotel::queries::{business_date, hotel};
 use crate::records::{FEEDS, RESERVATIONS, ROOM_TYPES, ROOMS};
 use crate::rooms::stay_index;
+use crate::rooms::trees::FAULTY_ROOMS;
 
 /// How many past days are searched for occupied nights that make a room dirty. A check-out stores the dirty
 /// condition, so it needs no search.
@@ -33,8 +34,11 @@ fn get_rooms(view: &View<'_>, caller: &Principal, request: &GetRooms) -> Result<
     let hotel = hotel(view, request.hotel)?.hotel;
     let today = business_date(view, &hotel);
     let of_feed = request.of_feed.and_then(|feed| view.get(&FEEDS, &(hotel.id, feed))).map(|feed| feed.room);
-    let ids = request.rooms.iter().copied().take(NUMBERED_ROOMS_MAX).chain(of_feed);
-    let rooms = ids.filter_map(|room| view.get(&ROOMS, &(hotel.id, room)));
+    let mut ids: Vec<_> = request.rooms.iter().copied().take(NUMBERED_ROOMS_MAX).chain(of_feed).collect();
+    if request.with_faulty {
+        ids.extend(view.scan(&FAULTY_ROOMS, &(hotel.id,)).map(|((_, room), _)| room));
+    }
+    let rooms = ids.into_iter().filter_map(|room| view.get(&ROOMS, &(hotel.id, room)));
     Ok(RoomSelection {
         rooms: rooms.map(|room| status(view, room, today)).collect(),
         numbered_types: crate::rooms::trees::numbered_types(view, hotel.id),

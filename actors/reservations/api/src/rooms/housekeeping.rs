@@ -2,7 +2,7 @@
 
 use api_types::{Body, Id, MealPlan, Scoped, id, scope};
 use contracts::reservations::{
-    self, CloseFault, FaultInput, GetMinibar, ListHeadCounts, ListRooms, MINIBAR_QUANTITY_MAX, PostMinibar,
+    self, CloseFault, FaultInput, GetMinibar, GetRooms, ListHeadCounts, MINIBAR_QUANTITY_MAX, PostMinibar,
     ReportFault, UndoMinibar,
 };
 use domain::{Date, ExtraId, Hotel, HotelId, RoomId, StayId};
@@ -270,7 +270,10 @@ impl Api {
         #[oai(name = "cursor")] paging: Paging,
     ) -> Result<Json<Page<RoomFault>>, ApiError> {
         let mut faults = Vec::new();
-        for status in self.0.call(&caller.call(), ListRooms { hotel }).await? {
+        let request = GetRooms { with_faulty: true, ..GetRooms::new(hotel, []) };
+        let mut rooms = self.0.call(&caller.call(), request).await?.rooms;
+        rooms.sort_by_cached_key(|status| status.room.sort_key());
+        for status in rooms {
             faults.extend(status.room.faults.into_iter().map(|fault| RoomFault {
                 room_id: Id(status.room.id),
                 description: fault.description,

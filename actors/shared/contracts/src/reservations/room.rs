@@ -159,11 +159,13 @@ pub struct GetRooms {
     pub rooms: BTreeSet<RoomId>,
     /// Also the room that this feed closes.
     pub of_feed: Option<FeedId>,
+    /// Also the rooms that have faults.
+    pub with_faulty: bool,
 }
 
 impl GetRooms {
     pub fn new(hotel: HotelId, rooms: impl IntoIterator<Item = RoomId>) -> Self {
-        Self { hotel, rooms: rooms.into_iter().collect(), of_feed: None }
+        Self { hotel, rooms: rooms.into_iter().collect(), of_feed: None, with_faulty: false }
     }
 
     /// The rooms of all nights of these stays.
