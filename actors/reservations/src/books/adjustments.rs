@@ -14,8 +14,8 @@ use protocol::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::Books;
-use super::state::{CASH_DAYS, CASH_ENTRIES, REVERSED_SALES, SALES};
-use crate::books::trees::ADJUSTMENTS;
+use super::state::{CASH_ENTRIES, REVERSED_SALES, SALES};
+use crate::books::trees::{ADJUSTMENTS, CASH_ADJUSTMENTS};
 use crate::frame::zone;
 use crate::inventory::calendar::check_bounds;
 use crate::records::{ACCOUNT_ENTRIES, COMPANY_PAYMENTS, HOTELS};
@@ -102,11 +102,11 @@ fn find(
             Some(listed(date, Origin::CompanyPayment(company, number), of_account_entry(entry)?))
         });
     let of_cash = view
-        .scan_after(&CASH_DAYS, &(id, series), &(id, series, days.from, 0), false)
+        .scan_after(&CASH_ADJUSTMENTS, &(id, series), &(id, series, days.from, 0), false)
         .through(&(id, series, days.to))
         .filter_map(|((.., date, number), ())| {
             let entry = view.get(&CASH_ENTRIES, &(id, series, number))?;
-            Some(listed(date, Origin::CashBook(number), of_cash_entry(entry)?))
+            Some(listed(date, Origin::CashBook(number), of_cash_entry(&entry)?))
         });
     let of_sales = view
         .scan_after(&REVERSED_SALES, &(id, series), &(id, series, days.from, 0), false)
@@ -195,14 +195,14 @@ fn of_account_entry(entry: AccountEntry) -> Option<Adjustment> {
 }
 
 /// Payments and refunds in cash count with their reservation, company or sale.
-fn of_cash_entry(entry: CashEntry) -> Option<Adjustment> {
+pub(super) fn of_cash_entry(entry: &CashEntry) -> Option<Adjustment> {
     let kind = match entry.kind {
         CashKind::Payout => AdjustmentKind::Payout,
         CashKind::TipPayout => AdjustmentKind::TipPayout,
         CashKind::Reversal => AdjustmentKind::Reversal,
         _ => return None,
     };
-    Some(adjustment(kind, entry.by?, entry.amount, entry.reason))
+    Some(adjustment(kind, entry.by.clone()?, entry.amount, entry.reason.clone()))
 }
 
 fn adjustment(kind: AdjustmentKind, by: String, amount: i64, reason: Option<String>) -> Adjustment {

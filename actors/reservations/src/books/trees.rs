@@ -4,6 +4,7 @@ use domain::Date;
 use group::Index;
 
 use crate::books::adjustments;
+use crate::books::state::CASH_ENTRIES;
 use crate::records::{ACCOUNT_ENTRIES, RESERVATIONS};
 
 group::trees!(
@@ -20,6 +21,16 @@ group::trees!(
         238,
         "adjustments of reservations",
         &RESERVATIONS.entries(|_, reservation| adjustments::of_reservation(reservation)),
+    )
+    .finished();
+
+    /// The entries of a cash book that are adjustments, by the hotel, the series, their dates and their numbers.
+    pub(crate) const CASH_ADJUSTMENTS: Index<(domain::HotelId, u32, Date, u32)> = Index::new(
+        224,
+        "adjustments of cash books",
+        &CASH_ENTRIES.keys(|&(hotel, series, number), entry| {
+            adjustments::of_cash_entry(entry).map(|_| (hotel, series, entry.date, number))
+        }),
     )
     .finished();
 );
