@@ -57,7 +57,8 @@ export default async function placement([build]) {
   const sealed = await offers(
     server,
     await createHotels(server, size(20, 2), 10, 40),
-    list(size(12, 2), (month) => 2 + 30 * month),
+    // Rooms for half an hour of holds.
+    list(size(110, 2), (stay) => 2 + 3 * stay),
   );
   const { hold } = await partner(server, sealed);
   await inParallel(HOLDS, 64, () => hold());
