@@ -390,23 +390,6 @@ async fn a_new_replica_votes_only_when_it_has_applied_what_it_has_received() {
 }
 
 #[tokio::test]
-async fn the_new_replicas_of_a_group_catch_up_one_at_a_time() {
-    let cluster = Cluster::new(3, &[("s", service(1, 1))]).await;
-    let learners = || cluster.world.observed().leader("s/0").unwrap().1.learners.len();
-    cluster.world.set_unapplied("s/0", 500);
-    let settings = crate::world::settings(&[("s", service(1, 3))]);
-    cluster.tell(ConfigureCluster { settings, force: false }).unwrap();
-    let is_catching_up =
-        |state: &State| state.moves.iter().any(|record| record.phase == MovePhase::CatchingUp);
-    cluster.until("catching up", is_catching_up).await;
-    cluster.work(200).await;
-    assert_eq!((cluster.state().moves[0].add.len(), learners()), (2, 1));
-    cluster.world.set_unapplied("s/0", 0);
-    cluster.until("done", |state| cluster.is_quiet(state)).await;
-    assert_eq!((cluster.world.voters("s/0").len(), learners()), (3, 0));
-}
-
-#[tokio::test]
 async fn a_move_fails_without_residue_when_its_new_node_is_lost() {
     let cluster = Cluster::new(4, &[("s", service(1, 3))]).await;
     let to = cluster.free_node("s/0");

@@ -30,7 +30,6 @@ mod metadata;
 mod network;
 mod options;
 mod outgoing;
-mod pace;
 mod pipeline;
 mod purge;
 mod read_index;

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
 
 use openraft::ChangeMembers;
 use openraft::async_runtime::WatchReceiver;
@@ -41,11 +40,6 @@ impl Replica {
             Some(leader) if leader == own => members.nodes().all(|(id, _)| *id == own || confirm(*id, false)),
             Some(leader) => confirm(leader, true),
         });
-    }
-
-    /// Makes a new replica catch up at full speed while its group needs it. Otherwise it uses a third of a core.
-    pub fn hurry(&self, is_needed: bool) {
-        self.inner.shared.pace.is_urgent.store(is_needed, Ordering::Relaxed);
     }
 
     /// Adds a learner. It receives a snapshot if it needs one. [`Status::matched`] shows its progress.

@@ -11,7 +11,6 @@ use tokio::sync::{Notify, oneshot, watch};
 use crate::error::{StateError, StopReason};
 use crate::hibernation::Hibernation;
 use crate::outgoing::OutgoingSnapshots;
-use crate::pace::Pace;
 use crate::types::LogId;
 use crate::write_permit::{WritePermit, WritePermits};
 
@@ -45,7 +44,6 @@ pub(crate) struct Shared {
     /// See [`crate::Replica::disable_elections`].
     pub never_elects: AtomicBool,
     pub hibernation: Hibernation,
-    pub pace: Pace,
     /// Snapshots that are being sent to peers.
     pub outgoing: Arc<OutgoingSnapshots>,
     /// Notified when an early flush is needed.
@@ -77,7 +75,6 @@ impl Shared {
             elects_late: AtomicBool::new(false),
             never_elects: AtomicBool::new(false),
             hibernation: Hibernation::default(),
-            pace: Pace::default(),
             outgoing: Arc::default(),
             full: Notify::new(),
             appended: watch::Sender::new(0),

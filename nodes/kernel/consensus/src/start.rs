@@ -126,7 +126,7 @@ impl Replica {
         ));
         let storage = Log::new(Arc::clone(&shared), settings.message_bytes_max);
         let log = storage.clone();
-        let applier = Applier::open(id, Arc::clone(&shared), Arc::clone(&machine))?;
+        let applier = Applier::open(Arc::clone(&shared), Arc::clone(&machine))?;
         // Also after a recovery, which writes a vote.
         let vote_pause = match shared.log.vote(&shared.group) {
             Some(_) => VotePause::begin(settings.lease()),

@@ -4,7 +4,6 @@ use std::io;
 use std::ops::Range;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
-use std::time::Instant;
 
 use futures::{Stream, StreamExt};
 use openraft::storage::{ApplyResponder, EntryResponder, RaftStateMachine};
@@ -63,8 +62,6 @@ pub struct Entry {
 
 /// Connects the state machine and the state to openraft.
 pub(crate) struct Applier {
-    /// Raft id of the replica.
-    id: u64,
     shared: Arc<Shared>,
     machine: Arc<dyn StateMachine>,
     applied: Option<LogId>,
@@ -82,34 +79,9 @@ struct Batch {
 }
 
 impl Applier {
-    pub(crate) fn open(
-        id: u64,
-        shared: Arc<Shared>,
-        machine: Arc<dyn StateMachine>,
-    ) -> Result<Self, StateError> {
+    pub(crate) fn open(shared: Arc<Shared>, machine: Arc<dyn StateMachine>) -> Result<Self, StateError> {
         let (applied, membership) = applied_state(&*shared.state)?;
-        let applier = Self { id, shared, machine, applied, membership };
-        applier.note_membership();
-        Ok(applier)
-    }
-
-    fn note_membership(&self) {
-        if self.membership.membership().get_node(&self.id).is_some() {
-            self.shared.pace.joined(*self.shared.appended.borrow());
-        }
-    }
-
-    /// Applies a batch, and waits until the next one may follow.
-    async fn apply_paced(&mut self, batch: Batch) -> io::Result<()> {
-        let index = batch.last.map_or(u64::MAX, |last| last.index);
-        let begun = Instant::now();
-        self.apply_batch(batch)?;
-        if let Some(rest) = self.shared.pace.after_entries(index, begun.elapsed())
-            && self.shared.started.load(Ordering::Acquire)
-        {
-            tokio::time::sleep(rest).await;
-        }
-        self.shared.limit_unflushed().await.map_err(|fault| self.failed(fault))
+        Ok(Self { shared, machine, applied, membership })
     }
 
     fn apply_batch(&mut self, batch: Batch) -> io::Result<()> {
@@ -130,7 +102,6 @@ impl Applier {
         let mut results = results.map_err(|reason| self.stopped(reason, last.index))?;
         if let Some(membership) = membership {
             self.membership = membership;
-            self.note_membership();
         }
         let term = last.leader_id.term;
         self.shared.set_applied(last.index + 1);
@@ -140,6 +111,10 @@ impl Applier {
         }
         self.shared.applied_term.send_if_modified(|known| std::mem::replace(known, term) != term);
         Ok(())
+    }
+
+    async fn limit_unflushed(&self) -> io::Result<()> {
+        self.shared.limit_unflushed().await.map_err(|fault| self.failed(fault))
     }
 
     fn failed(&self, fault: Fault) -> io::Error {
@@ -196,10 +171,12 @@ impl RaftStateMachine<Types> for Applier {
             batch.waiting.extend(responder.map(|responder| (first..batch.entries.len(), responder)));
             batch.last = Some(entry.log_id);
             if batch.entries.len() >= BATCH_ENTRIES_MAX {
-                self.apply_paced(std::mem::take(&mut batch)).await?;
+                self.apply_batch(std::mem::take(&mut batch))?;
+                self.limit_unflushed().await?;
             }
         }
-        self.apply_paced(batch).await
+        self.apply_batch(batch)?;
+        self.limit_unflushed().await
     }
 
     async fn get_snapshot_builder(&mut self) -> Builder {
@@ -232,7 +209,6 @@ impl RaftStateMachine<Types> for Applier {
             .map_err(|reason| self.stopped(reason, meta.last_log_id.as_ref().map_or(0, |last| last.index)))?;
         self.applied = meta.last_log_id;
         self.membership = meta.last_membership.clone();
-        self.note_membership();
         let (term, next) =
             meta.last_log_id.as_ref().map_or((0, 0), |last| (last.leader_id.term, last.index + 1));
         self.shared.set_applied(next);

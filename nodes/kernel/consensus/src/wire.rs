@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use openraft::Raft;
 use openraft::async_runtime::WatchReceiver;
@@ -96,11 +96,7 @@ impl RpcHandler {
                 Ok(Response::Transfer(response.into()))
             }
             Request::Snapshot { transfer, number, bytes, last } => {
-                let begun = Instant::now();
                 let received = self.receive_part(transfer, number, bytes, last.is_some()).await;
-                if let Some(rest) = self.shared.pace.after_part(transfer, begun.elapsed()) {
-                    tokio::time::sleep(rest).await;
-                }
                 match (received.map_err(Refused::Snapshot)?, last) {
                     (Some(snapshot), Some(last)) => self.install(snapshot, *last).await,
                     (None, _) | (_, None) => Ok(Response::Part),

@@ -15,8 +15,6 @@ use crate::records::{GroupRecord, MoveId, MovePhase, MoveRecord, NewReplica, Pro
 enum Next {
     /// The step is done: record it.
     Done(Step),
-    /// A part of the step is done.
-    Again,
     /// Poll again soon. With a reason where the wait can be long.
     Wait(Option<String>),
 }
@@ -26,9 +24,7 @@ enum Next {
 struct Attempt {
     /// Node → since when it cannot be reached, or does not report the new replica.
     unreachable_since: BTreeMap<String, Instant>,
-    /// The new replicas that have caught up. They do so one at a time, since each takes the leader's time, and may share its machine.
-    caught_up: usize,
-    /// The entry that the next one has to apply in this round of catching up, and when it began.
+    /// The entry that the new replicas have to apply in this round of catching up, and when it began.
     round: Option<(u64, Instant)>,
     /// The rounds that have ended.
     rounds: u32,
@@ -63,7 +59,6 @@ pub(super) async fn execute(context: &Context, id: MoveId) -> Result<(), String>
         };
         match next {
             Ok(Next::Done(step)) => advance(context, &record, step).await?,
-            Ok(Next::Again) => {}
             Ok(Next::Wait(why)) => wait(context, &mut attempt, &record, why).await?,
             Err(error) => wait(context, &mut attempt, &record, Some(error.to_string())).await?,
         }
@@ -116,7 +111,7 @@ async fn adding(
     record: &MoveRecord,
     group: &GroupRecord,
 ) -> Result<Next, NodeError> {
-    for (position, target) in record.add.iter().enumerate() {
+    for target in &record.add {
         let live = context.nodes.observed().is_live(&target.node);
         if is_overdue(context, attempt, &target.node, live) {
             let why = format!("`{}` cannot be reached", target.node);
@@ -127,10 +122,7 @@ async fn adding(
         }
         match target.replica {
             None => return open(context, target, record, group).await,
-            Some(replica) if position == 0 => {
-                context.nodes.add_learner(&record.group, replica, &target.node).await?;
-            }
-            Some(_) => {}
+            Some(replica) => context.nodes.add_learner(&record.group, replica, &target.node).await?,
         }
     }
     Ok(Next::Done(Step::Added))
@@ -212,7 +204,7 @@ async fn catching_up(
 ) -> Result<Next, NodeError> {
     let mut whole = Progress::default();
     let mut known = true;
-    for (position, target) in record.add.iter().enumerate() {
+    for target in &record.add {
         let Some(replica) = target.replica else { continue };
         let progress = context.nodes.progress(&record.group, replica).await;
         let observed = context.nodes.observed();
@@ -234,15 +226,7 @@ async fn catching_up(
                 whole.bytes_total += progress.bytes_total;
                 whole.lag = whole.lag.max(progress.lag);
             }
-            None if position > attempt.caught_up => {
-                whole.bytes_total += observed.leader(&record.group).map_or(0, |(_, leader)| leader.bytes);
-            }
-            None => {
-                known = false;
-                if is_running && position > 0 {
-                    context.nodes.add_learner(&record.group, replica, &target.node).await?;
-                }
-            }
+            None => known = false,
         }
     }
     if !known {
@@ -250,14 +234,7 @@ async fn catching_up(
         return Ok(Next::Wait(Some(why)));
     }
     context.progress.update(record.id, whole);
-    if !has_caught_up(context, attempt, record) {
-        return Ok(Next::Wait(None));
-    }
-    if attempt.caught_up + 1 >= record.add.len() {
-        return Ok(Next::Done(Step::CaughtUp));
-    }
-    (attempt.caught_up, attempt.round, attempt.rounds) = (attempt.caught_up + 1, None, 0);
-    Ok(Next::Again)
+    Ok(if has_caught_up(context, attempt, record) { Next::Done(Step::CaughtUp) } else { Next::Wait(None) })
 }
 
 /// Catching up takes rounds, as in section 4.2.1 of Ongaro's dissertation. It counts applied entries, not received ones: a new replica
@@ -266,8 +243,7 @@ fn has_caught_up(context: &Context, attempt: &mut Attempt, record: &MoveRecord) 
     let observed = context.nodes.observed();
     let Some((_, leader)) = observed.leader(&record.group) else { return false };
     let applied_by = |id| observed.replica(&record.group, id).map_or(0, |(_, seen)| seen.applied);
-    let begun = record.add.iter().take(attempt.caught_up + 1);
-    let applied = begun.filter_map(|target| target.replica).map(applied_by).min();
+    let applied = record.add.iter().filter_map(|target| target.replica).map(applied_by).min();
     let applied = applied.unwrap_or(leader.last_log);
     if leader.last_log.saturating_sub(applied) <= context.options.lag_max {
         return true;

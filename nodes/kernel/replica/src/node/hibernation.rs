@@ -20,15 +20,13 @@ pub(super) async fn confirm_periodically(node: Arc<Node>) {
 }
 
 impl Node {
-    /// Compares the members of each group with the announcements of live nodes. Replicas that miss one wake, and new
-    /// ones hurry.
+    /// Compares the members of each group with the announcements of live nodes. Replicas that miss one wake.
     pub(super) fn confirm_members(&self) {
         let Some(cluster) = self.cluster.get() else { return };
         let view = cluster.view();
         for (group, handle) in self.groups.read().unwrap_or_else(PoisonError::into_inner).iter() {
             if let Some(consensus) = handle.consensus() {
                 consensus.confirm_members(|member| is_announced(&view, group, member));
-                consensus.hurry(is_needed(&view, group, handle.id));
             }
         }
     }
@@ -42,18 +40,6 @@ impl Node {
             .filter(consensus::Replica::is_hibernating)
             .count()
     }
-}
-
-/// Whether a replica votes, or its group lacks one of its voters.
-fn is_needed(view: &ClusterView, group: &str, id: u64) -> bool {
-    let sound = || {
-        let live = view.replicas(group).filter(|(_, is_live, _)| *is_live).map(|(.., replica)| replica);
-        live.filter(|replica| replica.quarantined.is_none() && replica.damaged.is_none())
-    };
-    let leader = sound().filter(|replica| replica.leader).max_by_key(|replica| replica.term);
-    leader.is_none_or(|leader| {
-        leader.voters.keys().any(|voter| *voter == id || sound().all(|replica| replica.id != *voter))
-    })
 }
 
 fn is_announced(view: &ClusterView, group: &str, member: ExpectedMember<'_>) -> bool {
