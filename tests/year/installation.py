@@ -225,5 +225,7 @@ class Installation:
             self.cluster.url,
             client_id=client["client_id"],
             client_secret=client["client_secret"],
+            # After a timeout the SDK would send an import again, and its answer would list the first rows as known.
+            timeout=STUCK_SECS,
             http_client=httpx.Client(transport=self._balancer),
         )
