@@ -5,8 +5,6 @@
 
 use std::cell::Cell;
 use std::io::IsTerminal;
-use std::os::unix::process::CommandExt;
-use std::process::Command;
 use std::time::{Duration, Instant};
 
 use tracing::{Level, Metadata};
@@ -20,25 +18,13 @@ pub const IS_DEBUG_BUILD: bool = cfg!(debug_assertions);
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-/// Has blocks of 1 MiB and more allocated by the system instead of being cut from memory that is used again, by starting this program
-/// anew in the same process: the allocator reads its options only when a program starts.
+/// Has blocks of more than 1 MiB allocated by the system instead of being cut from memory that is used again.
 ///
 /// Each store has 4 MB of page tables, hardly any of which is ever written. Memory from the system is zero without being touched; memory
 /// that is used again has to be overwritten, and stays resident. An idle node saves 30 MB, and 2 MB for each further group.
 pub fn allocate_large_blocks_from_system() {
-    const LARGEST_OF_ALLOCATOR: &str = "MIMALLOC_ARENA_MAX_OBJECT_SIZE";
-    if std::env::var_os(LARGEST_OF_ALLOCATOR).is_some() {
-        return;
-    }
-    let Ok(program) = std::env::current_exe() else { return };
-    let mut arguments = std::env::args_os();
-    let mut command = Command::new(program);
-    if let Some(name) = arguments.next() {
-        command.arg0(name);
-    }
-    // In KiB. Returns only if it fails, and then the server runs as well, with more memory.
-    let error = command.args(arguments).env(LARGEST_OF_ALLOCATOR, "1024").exec();
-    tracing::debug!(%error, "cannot start with the allocator's option");
+    const LARGEST_KIB: std::ffi::c_long = 1024;
+    mimalloc::option_set(mimalloc::sys::mi_option_arena_max_object_size, LARGEST_KIB);
 }
 
 /// Has the allocator return free memory at once instead of after some seconds. That lowers the peak by a quarter, for more system calls.
