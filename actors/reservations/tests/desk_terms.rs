@@ -3,8 +3,8 @@
 use contracts::payments::BankMode;
 use contracts::reservations::{
     AdvanceTestClock, AuditTask, Awaited, BookForGuest, Confirm, CreateTestClock, Deadline, DeleteTestClock,
-    DeskPayment, DeskTerms, ExtendDeadline, GetNightAudit, InvalidField, ListDeadlines, NoShow, Quote,
-    Refusal, Reservation, SetBankMode, Status,
+    DeskPayment, DeskTerms, ExtendDeadline, GetNightAudit, InvalidField, ListDeadlines, ListGuests, NoShow,
+    Quote, Refusal, Reservation, SetBankMode, Status,
 };
 use domain::{
     Cancellation, CancellationPolicy, Hotel, Money, NamedPaymentTerms, PaymentDue, PaymentTerms, RoomId,
@@ -305,7 +305,7 @@ fn an_option_is_accepted_by_word_or_by_its_deposit_or_declined() {
 #[test]
 fn the_hotel_s_mail_about_a_declined_option_does_not_delay_the_guest_s_mails() {
     let bench = open_inn(|_| ());
-    let option = book(&bench, FLEXIBLE, DeskPayment::AtHotel, until("2026-12-10"));
+    let option = book(&bench, FLEXIBLE, DeskPayment::Card, until("2026-12-10"));
     cancel(&bench, &bearer(&option), option.id).unwrap();
     let [of_guest, of_hotel] = [Recipient::Guest, Recipient::Hotel].map(|to| mail_keys(&bench, to));
     assert_eq!((of_guest.len(), of_hotel.len()), (1, 1));
@@ -342,4 +342,24 @@ fn a_hold_that_grows_beyond_the_limit_loses_its_transfer_before_the_code() {
     // One of three rooms can be booked without a card.
     let grown = change(&bench, &visitor, &held, nights(DAY, 3), 2).unwrap().reservation;
     assert_eq!((grown.awaited(), grown.transfer_terms()), (Some(Awaited::Payment), None));
+}
+
+#[test]
+fn the_guest_search_finds_an_option_behind_500_others() {
+    let bench = open_inn(|hotel| hotel.room_types[0].rooms = 600);
+    for _ in 0..500 {
+        book(&bench, FLEXIBLE, DeskPayment::Card, until("2026-12-10"));
+    }
+    let mut last = request(&bench, FLEXIBLE, DeskPayment::Card, until("2026-12-11"));
+    last.guest.name = "Zoe Quill".into();
+    let last = bench.call(&clerk(), last).unwrap();
+    let search = ListGuests {
+        hotel: hotel().id,
+        text: "quill".into(),
+        after: None,
+        limit: 10,
+        with_reservations: true,
+    };
+    let found = bench.call(&clerk(), search).unwrap().reservations;
+    assert_eq!(found.iter().map(|option| option.id).collect::<Vec<_>>(), [last.id]);
 }

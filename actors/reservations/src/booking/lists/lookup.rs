@@ -81,10 +81,9 @@ fn options_with(view: &View<'_>, hotel: HotelId, words: &[Word]) -> Vec<Reservat
     if words.is_empty() {
         return Vec::new();
     }
-    let rows =
-        view.scan(&OPTION_TERMS, &(hotel,)).take(OPTIONS_MAX).filter(|(_, all)| may_match(words, *all));
+    let rows = view.scan(&OPTION_TERMS, &(hotel,)).filter(|(_, all)| may_match(words, *all));
     let options = rows.filter_map(|((.., id), _)| view.get(&RESERVATIONS, &id));
-    options.filter(|option| matches(words, &search_terms::of_hold(option))).collect()
+    options.filter(|option| matches(words, &search_terms::of_hold(option))).take(OPTIONS_MAX).collect()
 }
 
 fn matches(words: &[Word], terms: &BTreeSet<Term>) -> bool {
