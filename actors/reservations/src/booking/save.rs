@@ -12,10 +12,11 @@ use contracts::reservations::{Reservation, Status};
 use domain::ReservationId;
 use protocol::Timestamp;
 
-use super::{author, bank, dues, end_pending_change, find, keys, lists, partner, register, sale, tax_change};
+use super::{author, bank, dues, end_pending_change, keys, lists, partner, register, sale, tax_change};
 use crate::events::{stays, versions};
 use crate::folio::portal::missing_transfers;
 use crate::folio::{Posting, refund, write_offs};
+use crate::records::RESERVATIONS;
 use crate::rooms::assignment;
 use crate::{Turn, books, frame, guests};
 
@@ -30,10 +31,10 @@ pub(super) fn amend(
     id: ReservationId,
     rule: impl FnOnce(&mut Turn<'_>, &mut Reservation, Timestamp),
 ) {
-    let Some((before, now)) = frame::load(turn, id) else { return };
-    let mut reservation = before.clone();
+    let Some(before) = turn.get_shared(&RESERVATIONS, &id) else { return };
+    let Some((mut reservation, now)) = frame::load(turn, id) else { return };
     rule(turn, &mut reservation, now);
-    if reservation != before {
+    if reservation != *before {
         save(turn, reservation, now);
     }
 }
@@ -56,10 +57,11 @@ pub(super) fn save_with(
     {
         super::mail_confirmation(turn, &mut after);
     }
-    let before = find(turn, after.id);
-    settle_folio(turn, before.as_ref(), &mut after, now);
-    next_version(turn, before.as_ref(), &mut after, now);
-    write(turn, before.as_ref(), after, other_events, now)
+    let before = turn.get_shared(&RESERVATIONS, &after.id);
+    let before = before.as_deref();
+    settle_folio(turn, before, &mut after, now);
+    next_version(turn, before, &mut after, now);
+    write(turn, before, after, other_events, now)
 }
 
 /// Taxes change the charges, a portal collects a part of those, a write-off covers the rest, and only then is a credit refunded.

@@ -7,6 +7,8 @@ pub(crate) mod money_log;
 pub(crate) mod settings_log;
 pub mod zone;
 
+use std::rc::Rc;
+
 use contracts::reservations::{Refusal, Reservation, Settings};
 use contracts::{scope, staff_may};
 use domain::{Hotel, HotelId, ReservationId};
@@ -44,7 +46,7 @@ pub(crate) fn find_permitted(
     id: ReservationId,
     rule: Access,
 ) -> Result<Reservation, Refusal> {
-    let reservation = turn.get(&RESERVATIONS, &id).ok_or(Refusal::NoSuchReservation)?;
+    let reservation = for_change(turn, id).ok_or(Refusal::NoSuchReservation)?;
     let reaches = |scope: &str| access::may_reach(turn.caller(), &reservation, scope);
     if rule.scopes.contains(&scope::RESERVATIONS_WRITE) {
         reaches(scope::DESK_WRITE).then_some(reservation).ok_or(Refusal::NoSuchReservation)
@@ -57,9 +59,14 @@ pub(crate) fn find_permitted(
 
 /// The reservation of an event or a timer, and the time at its hotel. These have no caller whose rights need a check.
 pub(crate) fn load(turn: &Turn<'_>, id: ReservationId) -> Option<(Reservation, Timestamp)> {
-    let reservation = turn.get(&RESERVATIONS, &id)?;
+    let reservation = for_change(turn, id)?;
     let now = clock::now(turn, reservation.hotel);
     Some((reservation, now))
+}
+
+/// A copy to change. The turn keeps the original for the save, which is cheaper than decoding it again.
+fn for_change(turn: &Turn<'_>, id: ReservationId) -> Option<Reservation> {
+    turn.get_shared(&RESERVATIONS, &id).map(Rc::unwrap_or_clone)
 }
 
 pub(crate) fn hotel(turn: &Turn<'_>, id: HotelId) -> Result<Hotel, Refusal> {

@@ -205,8 +205,8 @@ fn place(turn: &mut Turn<'_>, row: Row, room: Option<RoomId>, saved: Option<Rese
 fn place_all(turn: &mut Turn<'_>, moves: &[(Row, Option<RoomId>)], saved: Option<ReservationId>) {
     let mut changed = Vec::new();
     for &(row @ ((.., id, _), _), room) in moves {
-        let Some(before) = turn.get(&RESERVATIONS, &id) else { continue };
-        let mut reservation = before.clone();
+        let Some(before) = turn.get_shared(&RESERVATIONS, &id) else { continue };
+        let mut reservation = Reservation::clone(&before);
         segments::set_room(&mut reservation, row, room);
         turn.put(&RESERVATIONS, &id, &reservation);
         if Some(id) != saved {
@@ -259,7 +259,7 @@ fn fill(
     waiting.retain(|((_, end, ..), segment)| segment.from >= from && *end <= until && *end > today);
     // Only a booking from another system can be the one for which a portal has closed a room.
     let is_external = |((.., id, _), _): &Row| {
-        turn.get(&RESERVATIONS, id)
+        turn.get_shared(&RESERVATIONS, id)
             .is_some_and(|reservation| reservation.origin.source.external_id().is_some())
     };
     let external: Vec<_> = waiting.iter().copied().filter(is_external).collect();

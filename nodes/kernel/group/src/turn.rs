@@ -1,6 +1,8 @@
 //! The application of one command: its reads, and the writes, messages, effects and timers that are committed together
 //! or not at all.
 
+use std::rc::Rc;
+
 use jiff::tz::TimeZone;
 use protocol::{Contract, Principal, RequestMessage, Slot, Timestamp, Urgency, Variant, codec};
 use serde::{Deserialize, Serialize};
@@ -177,6 +179,12 @@ impl<'a, S: Service> Turn<'a, S> {
     /// The value under `key`, including this turn's writes.
     pub fn get<K: Key, V: Value>(&self, tree: &Keyspace<K, V>, key: &K) -> Option<V> {
         self.rows.get(tree, key)
+    }
+
+    /// As [`Turn::get`], for a large row that several steps of a turn read. The turn keeps the latest one until it is written, so it
+    /// is decoded once for those steps and for the tree's indexes.
+    pub fn get_shared<K: Key, V: Value>(&self, tree: &Tree<K, V>, key: &K) -> Option<Rc<V>> {
+        self.rows.get_shared(tree, key)
     }
 
     /// Whether there is a value under `key`.

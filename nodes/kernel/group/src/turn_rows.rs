@@ -1,17 +1,21 @@
 //! The rows as a turn reads them: its own writes, over those of the batch's earlier turns, over the stored state. Each write
 //! also updates the indexes of its tree.
 
+use std::any::Any;
+use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::ops::Bound;
+use std::rc::Rc;
 
 use protocol::codec;
 use store::{Row, State};
 
 use crate::catalog::Catalog;
-use crate::index::{AnyIndex, DecodedRow, TypedRow, amount};
+use crate::index::{AnyIndex, TypedRow, amount};
 use crate::keyspace::{Key, Keyspace, RowKey, Value};
 use crate::scan::Rows;
 use crate::source::{FetchedRows, RowsRead, Source, sound};
+use crate::tree::Tree;
 
 /// Written keys and their new values; `None` removes the key.
 pub(crate) type Overlay = BTreeMap<Vec<u8>, Option<Vec<u8>>>;
@@ -28,6 +32,10 @@ pub(crate) struct TurnRows<'a> {
     rows_read: Option<&'a RowsRead>,
     /// `None` for readers.
     catalog: Option<&'a Catalog>,
+    /// The latest result of [`Self::get_shared`], until its row is written.
+    shared: RefCell<Option<(RowKey, Rc<dyn Any>)>>,
+    /// The latest written row that has indexes, with its entries in each.
+    indexed: Option<(RowKey, Vec<Vec<Row>>)>,
 }
 
 impl<'a> TurnRows<'a> {
@@ -39,12 +47,13 @@ impl<'a> TurnRows<'a> {
         rows_read: Option<&'a RowsRead>,
         catalog: Option<&'a Catalog>,
     ) -> Self {
-        Self { state, earlier, fetched, writes: Overlay::new(), rows_read, catalog }
+        let (shared, indexed) = Default::default();
+        Self { state, earlier, fetched, writes: Overlay::new(), rows_read, catalog, shared, indexed }
     }
 
     /// Sets or removes a row.
     pub fn write<K: Key, V: Value>(&mut self, tree: &Keyspace<K, V>, key: &K, value: Option<&V>) {
-        let typed = value.map(|value| TypedRow { key, value });
+        let typed = (key as &dyn Any, value.map(|value| value as &dyn Any));
         self.write_encoded(self.source(tree), tree.key(key), value.map(codec::encode), typed);
     }
 
@@ -54,31 +63,42 @@ impl<'a> TurnRows<'a> {
         source: Source<'_>,
         key: RowKey,
         value: Option<Vec<u8>>,
-        typed: Option<TypedRow<'_>>,
+        (typed_key, typed_value): (&dyn Any, Option<&dyn Any>),
     ) {
+        let shared = self.shared.get_mut().take_if(|(known, _)| *known == key);
         let indexes = self.catalog.map_or(&[][..], |catalog| catalog.indexes_of(key[0]));
+        let entries = |value: Option<&dyn Any>| -> Vec<Vec<Row>> {
+            let row = value.map(|value| TypedRow { key: typed_key, value });
+            indexes.iter().map(|index| row.map_or_default(|row| index.entries(row))).collect()
+        };
         if let Some(first) = indexes.first() {
             let stored = self.bytes(source, &key);
-            if stored == value {
-                self.writes.insert(key, value);
-                return;
-            }
-            let before = stored.map(|stored| sound(first.source().decode(&key, &stored)));
-            for index in indexes {
-                let entries = |row: Option<TypedRow<'_>>| row.map_or_else(Vec::new, |row| index.entries(row));
-                self.update(*index, entries(before.as_ref().map(DecodedRow::typed)), entries(typed));
+            if stored != value {
+                let before = match (self.indexed.take_if(|(known, _)| *known == key), shared, stored) {
+                    (Some((_, before)), ..) => before,
+                    (_, Some((_, before)), _) => entries(Some(&*before)),
+                    (.., Some(stored)) => {
+                        entries(Some(sound(first.source().decode(&key, &stored)).typed().value))
+                    }
+                    (None, None, None) => entries(None),
+                };
+                let after = entries(typed_value);
+                for ((index, before), after) in indexes.iter().zip(before).zip(&after) {
+                    self.update(*index, before, after);
+                }
+                self.indexed = Some((key.clone(), after));
             }
         }
         self.writes.insert(key, value);
     }
 
     /// Replaces a row's entries in an index. Both lists are in order.
-    fn update(&mut self, index: &dyn AnyIndex, before: Vec<Row>, after: Vec<Row>) {
+    fn update(&mut self, index: &dyn AnyIndex, before: Vec<Row>, after: &[Row]) {
         if before == after {
             return;
         }
         if index.is_counter() {
-            return self.update_sums(before, after);
+            return self.update_sums(before, after.to_vec());
         }
         for (key, value) in &before {
             let is_kept = after.binary_search_by(|(other, _)| other.cmp(key)).is_ok();
@@ -86,8 +106,8 @@ impl<'a> TurnRows<'a> {
                 self.writes.insert(key.clone(), None);
             }
         }
-        for entry in after.into_iter().filter(|entry| before.binary_search(entry).is_err()) {
-            self.writes.insert(entry.0, Some(entry.1));
+        for (key, value) in after.iter().filter(|entry| before.binary_search(entry).is_err()) {
+            self.writes.insert(key.clone(), Some(value.clone()));
         }
     }
 
@@ -114,6 +134,17 @@ impl<'a> TurnRows<'a> {
 
     pub fn get<K: Key, V: Value>(&self, tree: &Keyspace<K, V>, key: &K) -> Option<V> {
         self.bytes(self.source(tree), &tree.key(key)).map(|bytes| tree.read_value(&bytes))
+    }
+
+    pub fn get_shared<K: Key, V: Value>(&self, tree: &Tree<K, V>, key: &K) -> Option<Rc<V>> {
+        let key = tree.key(key);
+        let known =
+            self.shared.borrow().as_ref().filter(|(known, _)| *known == key).map(|row| Rc::clone(&row.1));
+        known.and_then(|value| value.downcast().ok()).or_else(|| {
+            let value = Rc::new(tree.read_value(&self.bytes(self.source(tree), &key)?));
+            self.shared.replace(Some((key, value.clone())));
+            Some(value)
+        })
     }
 
     pub fn has<K: Key, V: Value>(&self, tree: &Keyspace<K, V>, key: &K) -> bool {

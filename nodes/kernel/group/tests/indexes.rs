@@ -52,7 +52,15 @@ impl Service for Rooms {
 
     fn apply(&self, turn: &mut Turn<'_, Self>, writes: u64) -> Result<u64, Zero> {
         for write in [writes >> 32, writes] {
-            match (write as u32).to_be_bytes() {
+            let write = (write as u32).to_be_bytes();
+            // The indexes use a shared row instead of the stored one.
+            if write[0] % 2 == 1 {
+                assert_eq!(
+                    turn.get_shared(&ROOMS, &write[0]).as_deref(),
+                    turn.get(&ROOMS, &write[0]).as_ref()
+                );
+            }
+            match write {
                 [0, ..] => {}
                 [u8::MAX, ..] => return Err(Zero),
                 [number, 0, ..] => turn.remove(&ROOMS, &number),
