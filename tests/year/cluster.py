@@ -41,6 +41,8 @@ class Cluster:
             "AUBERGE_BACKUPS__TARGET": str(folder / "backups"),
             "AUBERGE_BACKUPS__SHIP_EVERY": f"{ship_secs}s",
             "AUBERGE_CHANNELS__BEDS24_URL": beds24_url,
+            # A debug build on a slow machine needs longer than the default for an import.
+            "AUBERGE_LIMITS__REQUEST_TIMEOUT": f"{STUCK_SECS:.0f}s",
             # All guests share a few test cards, and the bookings with one card count as those of one guest.
             "AUBERGE_RESERVATIONS__GUEST_UNPAID_ROOMS_MAX": "1000",
             "AUBERGE_RESERVATIONS__GUEST_UNPAID_ROOM_NIGHTS_MAX": "10000",
