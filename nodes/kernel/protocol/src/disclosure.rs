@@ -87,7 +87,8 @@ marks! {
     document = Mark::Value(Kind::Document);
     /// Marks the id, a `u128`, of the organisation that owns a record. The security log names it.
     owner = Mark::Owner;
-    /// Suspends the marks within a field, where a marked type describes an organisation.
+    /// Suspends the marks within a field, where a marked type describes an organisation. The search for marks skips the field, so
+    /// it also suits a long list that has none.
     public = Mark::Public;
 }
 
@@ -122,6 +123,11 @@ impl Watch {
     /// Also has the marked texts written masked.
     pub fn masking() -> Self {
         Self { masks: true, ..Self::default() }
+    }
+
+    /// Whether a newtype has nothing to find, and its bytes are not needed.
+    pub fn skips(&self, newtype: &str) -> bool {
+        !self.masks && mark_of(newtype) == Some(Mark::Public)
     }
 
     pub fn enter(&mut self, newtype: &'static str) {

@@ -18,7 +18,8 @@ use super::{Payer, Reduction, RevenueKind, Routing, WriteOffKind};
 /// Charges and payments, in the order of their posting. Lines are only appended: a correction is a reversing line.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, Personal)]
 pub struct Folio {
-    /// The first has the number 1. Empty until the reservation is confirmed.
+    /// The first has the number 1. Empty until the reservation is confirmed. A line must have no contact details.
+    #[serde(serialize_with = "protocol::disclosure::public")]
     pub lines: Vec<FolioLine>,
     pub routing: Routing,
     /// The amount that each payer had paid for charges that have moved to another one, in minor units. Only staff refunds it: a change or a

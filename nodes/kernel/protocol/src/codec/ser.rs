@@ -148,6 +148,9 @@ impl<'a> ser::Serializer for &'a mut Serializer<'_> {
 
     fn serialize_newtype_struct<T: Serialize + ?Sized>(self, name: &'static str, value: &T) -> Written {
         if let Some(watch) = &mut self.watch {
+            if watch.skips(name) {
+                return Ok(());
+            }
             watch.enter(name);
         }
         value.serialize(&mut *self)?;
