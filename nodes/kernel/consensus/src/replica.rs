@@ -222,7 +222,8 @@ impl Replica {
         in_contact && committed.saturating_sub(applied) <= lag_max
     }
 
-    pub(crate) fn is_sole_voter(&self) -> bool {
+    /// Whether the group has no other voter.
+    pub fn is_sole_voter(&self) -> bool {
         let members = &self.inner.server.borrow_watched().membership_config;
         let mut voters = members.voter_ids();
         voters.next() == Some(self.inner.id) && voters.next().is_none()

@@ -1,6 +1,6 @@
 //! The actor that proposes commands to consensus, in the order in which they arrive. All that are queued go into one entry of the
-//! log. While two entries are in flight, further commands collect in the queue: the cost of an entry is shared by more of them as the
-//! load grows.
+//! log. While entries are in flight, further commands collect in the queue: the cost of an entry is shared by more of them as the load
+//! grows.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -13,8 +13,9 @@ use tokio::sync::{Semaphore, mpsc};
 
 use super::core::Core;
 
-/// Entries that are proposed and not applied yet.
-const IN_FLIGHT_MAX: usize = 2;
+/// Entries that are proposed and not applied yet: one is applied while the next is synced. An entry for several voters takes both
+/// places, because it costs messages and a sync on each of their nodes.
+const IN_FLIGHT_MAX: u8 = 2;
 /// Commands wait no longer for these: a leader that is cut off never applies them, and later commands have to learn that.
 const WAIT_MAX: Duration = Duration::from_millis(100);
 /// An entry ends with the command that reaches this size.
@@ -66,7 +67,12 @@ impl Proposals {
         (
             sender,
             Arc::clone(&scheduled),
-            ProposerState { core, queue, scheduled, in_flight: Arc::new(Semaphore::new(IN_FLIGHT_MAX)) },
+            ProposerState {
+                core,
+                queue,
+                scheduled,
+                in_flight: Arc::new(Semaphore::new(IN_FLIGHT_MAX.into())),
+            },
         )
     }
 
@@ -114,7 +120,9 @@ impl Actor for Proposer {
         state.scheduled.store(false, Ordering::Release);
         let core = &state.core;
         while !state.queue.is_empty() {
-            let place = tokio::time::timeout(WAIT_MAX, Arc::clone(&state.in_flight).acquire_owned()).await;
+            let places = if core.consensus.is_sole_voter() { 1 } else { IN_FLIGHT_MAX.into() };
+            let place =
+                tokio::time::timeout(WAIT_MAX, Arc::clone(&state.in_flight).acquire_many_owned(places)).await;
             // Whoever locks the gate waits until the entry is applied.
             let gate = Arc::clone(&core.gate).read_owned().await;
             let mut proposals = Vec::new();
