@@ -305,7 +305,7 @@ fn an_option_is_accepted_by_word_or_by_its_deposit_or_declined() {
 #[test]
 fn the_hotel_s_mail_about_a_declined_option_does_not_delay_the_guest_s_mails() {
     let bench = open_inn(|_| ());
-    let option = book(&bench, FLEXIBLE, DeskPayment::Card, until("2026-12-10"));
+    let option = book(&bench, FLEXIBLE, DeskPayment::AtHotel, until("2026-12-10"));
     cancel(&bench, &bearer(&option), option.id).unwrap();
     let [of_guest, of_hotel] = [Recipient::Guest, Recipient::Hotel].map(|to| mail_keys(&bench, to));
     assert_eq!((of_guest.len(), of_hotel.len()), (1, 1));
