@@ -347,8 +347,9 @@ fn a_hold_that_grows_beyond_the_limit_loses_its_transfer_before_the_code() {
 #[test]
 fn the_guest_search_finds_an_option_behind_500_others() {
     let bench = open_inn(|hotel| hotel.room_types[0].rooms = 600);
+    let other = request(&bench, FLEXIBLE, DeskPayment::Card, until("2026-12-10"));
     for _ in 0..500 {
-        book(&bench, FLEXIBLE, DeskPayment::Card, until("2026-12-10"));
+        bench.call(&clerk(), other.clone()).unwrap();
     }
     let mut last = request(&bench, FLEXIBLE, DeskPayment::Card, until("2026-12-11"));
     last.guest.name = "Zoe Quill".into();
