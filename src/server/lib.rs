@@ -431,7 +431,7 @@ fn new_node(
         network: Arc::new(consensus::NoNetwork),
         limits: limits(settings),
         epoch: data.metadata().epoch,
-        cache_bytes: settings.limits.cache_mib << 20,
+        cache_bytes: settings.limits.store_cache_bytes(data_dir::groups_of(&data.metadata().shards).len()),
         counts_crashes: true,
     });
     (node, verifier)

@@ -219,6 +219,7 @@ mod tests {
             ("[limits]\ncard_attempts_max = 0\n".to_owned(), Some((2, "1 to 1000000"))),
             ("[limits]\naddress_card_attempts_max = 0\n".to_owned(), Some((2, "1 to 1000000"))),
             ("[limits]\ncache_mib = 0\n".to_owned(), Some((2, "1 to 65536"))),
+            ("[limits]\nnode_cache_mib = 8\n".to_owned(), Some((2, "16 to 1048576"))),
             ("[http\n".to_owned(), Some((1, ""))),
             (of_node(""), None),
             (of_node("link = \"here\"\n"), Some((5, "invalid socket address"))),
@@ -296,6 +297,14 @@ mod tests {
         for (url, count) in [("https://inn.example/", 0), ("https://inn.example/booking", 1)] {
             let text = format!("[http]\npublic_url = \"{url}\"\n");
             assert_eq!(warnings(&settings_of(&text, Scope::All).0, &text).len(), count, "{url}");
+        }
+    }
+
+    #[test]
+    fn the_stores_share_one_cache_unless_each_has_a_size() {
+        for (text, mib) in [("", [32, 8]), ("node_cache_mib = 64", [8, 2]), ("cache_mib = 48", [48, 48])] {
+            let limits = settings_of(&format!("[limits]\n{text}\n"), Scope::All).0.limits;
+            assert_eq!([8, 32].map(|groups| limits.store_cache_bytes(groups) >> 20), mib, "{text}");
         }
     }
 

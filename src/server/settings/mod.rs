@@ -291,8 +291,10 @@ pub struct Limits {
     pub body_bytes_max: usize,
     /// Maximum duration of a request.
     pub request_timeout: Duration,
-    /// Maximum cache of each group's store, in MiB.
-    pub cache_mib: u64,
+    /// The cache that the stores of a node share, in MiB.
+    pub node_cache_mib: u64,
+    /// The cache of each group's store instead of its share, in MiB.
+    pub cache_mib: Option<u64>,
     /// Maximum number of cards that an account or a guest's session tries in an hour. OAuth clients have no such limit.
     pub card_attempts_max: u32,
     /// The same of all guests of an address, or of an IPv6 /64, except loopback.
@@ -306,6 +308,15 @@ pub struct Limits {
     pub log_failure_max: Duration,
     /// How far the clock of a node may be off those of most nodes. Beyond, the node follows these and leads no group.
     pub clock_offset_max: Duration,
+}
+
+impl Limits {
+    /// The cache of each store, in bytes. sled fixes it when the store opens, so each of the `groups` that a node may come to host has
+    /// its share from the start.
+    #[must_use]
+    pub fn store_cache_bytes(&self, groups: usize) -> u64 {
+        self.cache_mib.map_or_else(|| (self.node_cache_mib << 20) / groups.max(1) as u64, |mib| mib << 20)
+    }
 }
 
 impl Default for Limits {
@@ -323,8 +334,8 @@ impl Default for Limits {
             header_bytes_max: 32 << 10,
             body_bytes_max: 1 << 20,
             request_timeout: Duration::from_secs(30),
-            // As much as the rows take that are not merged into the sorted file yet: see `store`.
-            cache_mib: 32,
+            node_cache_mib: 256,
+            cache_mib: None,
             card_attempts_max: 20,
             address_card_attempts_max: 60,
             address_rooms_per_hour: 60,

@@ -382,7 +382,8 @@ fn check_limits(settings: &Settings, findings: &mut Findings<'_>) {
     bounded("card_attempts_max", limits.card_attempts_max.into(), 1, 1_000_000);
     bounded("address_card_attempts_max", limits.address_card_attempts_max.into(), 1, 1_000_000);
     bounded("address_rooms_per_hour", limits.address_rooms_per_hour.into(), 1, 1_000_000);
-    bounded("cache_mib", limits.cache_mib, 1, 65_536);
+    bounded("node_cache_mib", limits.node_cache_mib, 16, 1 << 20);
+    bounded("cache_mib", limits.cache_mib.unwrap_or(1), 1, 65_536);
     for (key, duration, secs_min, secs_max, range) in [
         ("request_timeout", limits.request_timeout, 1, REQUEST_TIMEOUT_SECS_MAX, "must be 1s to 1h"),
         ("clock_offset_max", limits.clock_offset_max, 1, 60, "must be 1s to 1m"),
