@@ -8,8 +8,8 @@ use crate::batch::{Batch, Row};
 use crate::fault::Fault;
 use crate::pin::Pin;
 
-/// [`State::replace`] stages so many bytes at a time.
-const STAGED_BYTES: usize = 4 << 20;
+/// [`State::replace`] stages so many bytes at a time. The small rows of an index take ten times as much memory on their way.
+const STAGED_BYTES: usize = 1 << 20;
 
 /// Rows that are to replace a state: see [`State::stage`]. Dropping it discards them.
 pub trait Staged: Any + Debug + Send + Sync {

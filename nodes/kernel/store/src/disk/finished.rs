@@ -4,6 +4,7 @@ use std::fs::File;
 use std::ops::Bound::Included;
 use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
+use std::time::{Duration, Instant};
 
 use fjall::config::{BlockSizePolicy, CompressionPolicy, PartitioningPolicy, PinningPolicy};
 use fjall::{CompressionType, Keyspace, KeyspaceCreateOptions, OwnedWriteBatch, PersistMode};
@@ -24,6 +25,8 @@ const CACHE_BYTES: u64 = 4 << 20;
 const MEMTABLE_BYTES: u64 = 8 << 20;
 const TABLE_BYTES: u64 = 8 << 20;
 const BLOCK_BYTES: u32 = 8 << 10;
+/// The longest wait for fjall's thread, which may have failed. The next write reports that.
+const CATCH_UP_WAIT_MAX: Duration = Duration::from_millis(500);
 
 /// The last flush that has changed the finished rows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -138,6 +141,15 @@ impl Finished {
         let numbers = [flush.number, flush.tally.rows, flush.tally.sum];
         batch.insert(&self.rows, LAST_FLUSH.as_slice(), numbers.map(u64::to_le_bytes).concat());
         batch.durability(Some(PersistMode::SyncAll)).commit().map_err(|error| fault(&self.path, &error))
+    }
+
+    /// Waits until the rows in memory are few again. fjall does not slow down a writer while its thread compacts, so one that never
+    /// pauses would fill ten times the memory.
+    pub fn let_catch_up(&self) {
+        let until = Instant::now() + CATCH_UP_WAIT_MAX;
+        while self.db.write_buffer_size() > MEMTABLE_BYTES * 3 / 2 && Instant::now() < until {
+            std::thread::sleep(Duration::from_millis(2));
+        }
     }
 
     /// The flush that was written last; zeroes if there is none.

@@ -164,7 +164,11 @@ impl Generation {
         }
         if !for_finished.is_empty() {
             finished.number = number;
-            self.open_finished()?.write(finished, for_finished)?;
+            let database = self.open_finished()?;
+            if number == FILLING {
+                database.let_catch_up();
+            }
+            database.write(finished, for_finished)?;
         }
         self.record(Flushes { completed: number, finished, ..flushes })?;
         self.database.sync()?;
