@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use contracts::reservations::{
     GetBalances, GetJournal, GetManagedHotel, JournalEntry, JournalPosition, JournalPosting,
-    ListAccountEntries, ListCompanies, Nights, Refusal,
+    ListAccountEntries, ListClosedDays, ListCompanies, Nights, Refusal,
 };
 use domain::{Date, HotelId};
 use group::{Call, Client, Failure};
@@ -41,8 +41,9 @@ impl Pages {
 impl Source {
     pub async fn open(client: &Client, call: &Call, wanted: Wanted) -> Result<Self, Failure<Refusal>> {
         let Wanted { hotel, days, locale } = wanted;
-        let first = GetJournal { hotel, days, with_open_day: false, after: None, limit: 1 };
-        let books = client.call(call, first).await?.books;
+        // Only for the status of the books. A page of the journal has it too, but reads a whole row of entries.
+        let one_day = Nights { from: Date(0), to: Date(0) };
+        let books = client.call(call, ListClosedDays { hotel, days: one_day }).await?.books;
         let settings = client.call(call, GetManagedHotel { hotel }).await?.hotel;
         let companies = client.call(call, ListCompanies { hotel }).await?;
         let debtors = companies.iter().filter_map(|one| Some((one.id, one.details.debtor_number?))).collect();
