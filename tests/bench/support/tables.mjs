@@ -80,7 +80,8 @@ export function writePart(name, result, hardware) {
   fill(PAGES.find((page) => sectionsOf(page).includes(name)) ?? PAGES[0], name, () => table(result));
 
   for (const figure of result.figures.filter(({ headline }) => headline)) {
-    const { result, goal } = cellsOf(figure), row = line([figure.headline, result, goal]);
+    // The README has no column for the other side of a ratio.
+    const { result, goal } = cellsOf({ ...figure, ratioMax: undefined, ratioMin: undefined }), row = line([figure.headline, result, goal]);
     fill("README.md", "headlines", (content) => {
       const lines = content.split("\n"), index = lines.findIndex((text) => text.startsWith(`| ${figure.headline} |`));
       // No row is added, because the README repeats only a few figures.
