@@ -24,8 +24,8 @@
 //! - the quoted price is charged to the cent; a client can only choose to pay part of a folio.
 //!
 //! Layers, of which each imports only earlier ones: `records`, `frame`, `chart`, `events`, `inventory`, `books`,
-//! `hotel`, `folio`, `rooms`, `guests`, `companies`, `blocks`, `documents`, `booking`, `invoices`, `feeds`,
-//! `test_clock`, `lifecycle`, `reports`, `mails`, `transfer`, `service`.
+//! `hotel`, `folio`, `rooms`, `guests`, `companies`, `blocks`, `documents`, `booking`, `invoices`, `statements`,
+//! `feeds`, `test_clock`, `lifecycle`, `reports`, `mails`, `transfer`, `service`.
 //!
 //! Deliberately absent: removal of past calendar rows (they are small, and serve as history); the bank;
 //! search.
@@ -50,6 +50,7 @@ mod records;
 mod reports;
 mod rooms;
 mod service;
+mod statements;
 mod test_clock;
 mod transfer;
 
@@ -221,6 +222,8 @@ impl Service for Reservations {
         records::TREES,
         reports::trees::TREES,
         rooms::trees::TREES,
+        statements::fingerprints::TREES,
+        statements::transfers::TREES,
         transfer::trees::TREES,
         books::state::TREES,
     ];

@@ -7,7 +7,7 @@ use crate::companies::ledger::last_entry;
 use crate::{Turn, companies, frame};
 
 #[group::handler]
-fn settle(turn: &mut Turn<'_>, request: SettleBookings) -> Result<AccountEntry, Refusal> {
+pub(crate) fn settle(turn: &mut Turn<'_>, request: SettleBookings) -> Result<AccountEntry, Refusal> {
     let entry = companies::settlements::settle(turn, request)?;
     record_entry(turn, &entry);
     Ok(entry)

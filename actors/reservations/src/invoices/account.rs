@@ -48,7 +48,10 @@ struct Charges {
 
 /// Records a payment. Where invoices are off, one that exceeds the open items is for the charges that are due, which are billed with it.
 #[group::handler]
-fn record_payment(turn: &mut Turn<'_>, request: RecordCompanyPayment) -> Result<AccountEntry, Refusal> {
+pub(crate) fn record_payment(
+    turn: &mut Turn<'_>,
+    request: RecordCompanyPayment,
+) -> Result<AccountEntry, Refusal> {
     let (hotel, ledger) = payments::open(turn, request.hotel, request.company)?;
     let (company, refuses_excess) = (request.company, request.refuses_excess);
     let bill = InvoiceCompany {

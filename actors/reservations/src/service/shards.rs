@@ -70,6 +70,7 @@ fn reply_slot(reply: &Reply) -> Option<Slot> {
         Reply::CashEntry(entry) => Some(entry.hotel.slot()),
         Reply::SentEnquiry(sent) => Some(sent.id.slot()),
         Reply::Sale(sale) => Some(sale.hotel.slot()),
+        Reply::OpenedPayments(opened) => opened.first().map(|(reservation, _)| reservation.slot()),
         Reply::Done(())
         | Reply::CalendarOutcome(_)
         | Reply::NoteIndex(_)

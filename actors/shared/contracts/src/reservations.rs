@@ -4,6 +4,7 @@ mod address;
 mod adjustment;
 mod applied;
 mod ari;
+mod bank_statement;
 mod billing;
 mod block;
 mod book_for_guest;
@@ -118,6 +119,7 @@ pub use address::*;
 pub use adjustment::*;
 pub use applied::*;
 pub use ari::*;
+pub use bank_statement::*;
 pub use billing::*;
 pub use block::*;
 pub use book_for_guest::*;
@@ -371,6 +373,7 @@ protocol::contract! {
         ReinstateRoom,
         StopHotelMails,
         MailUndeliverable,
+        RecordTransfer,
     }
 
     /// The replies to commands.
@@ -403,6 +406,7 @@ protocol::contract! {
         NoteIndex(u32),
         CalendarOutcome(CalendarOutcome),
         PreparedRefund(PreparedRefund),
+        OpenedPayments(Vec<(ReservationId, domain::PaymentId)>),
     }
 
     /// Queries.
@@ -517,6 +521,7 @@ protocol::contract! {
         GetReservationByAddress,
         TryOtherDates,
         ListPricedPeriods,
+        MatchBankLines,
     }
 
     /// The replies to queries.
@@ -613,5 +618,6 @@ protocol::contract! {
         DoorAccess(Vec<StayProgress>),
         TriedStays(Vec<TriedStay>),
         PricedPeriods(Vec<PricedPeriod>),
+        BankMatches(Vec<BankMatch>),
     }
 }

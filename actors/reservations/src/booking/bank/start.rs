@@ -39,7 +39,7 @@ fn by_card(turn: &mut Turn<'_>, request: StartPayment) -> Result<PaymentOpening,
 }
 
 #[group::handler]
-fn at_hotel(turn: &mut Turn<'_>, request: &RecordPayment) -> Result<PaymentOpening, Refusal> {
+pub(crate) fn at_hotel(turn: &mut Turn<'_>, request: &RecordPayment) -> Result<PaymentOpening, Refusal> {
     let RecordPayment { reservation, method, amount, value_date, mode, invoice, payer } = *request;
     let may_bill =
         |reservation: &Reservation| staff_may(turn.caller(), reservation.hotel, scope::BILLING_WRITE);

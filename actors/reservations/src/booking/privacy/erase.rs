@@ -345,6 +345,7 @@ pub(crate) fn redact(turn: &Turn<'_>, reply: &mut Reply) {
         | Reply::SentEnquiry(_)
         | Reply::Kept(_)
         | Reply::PaymentOpening(_)
+        | Reply::OpenedPayments(_)
         | Reply::Imported(_)
         | Reply::ManagedHotel(_)
         | Reply::TestClock(_)

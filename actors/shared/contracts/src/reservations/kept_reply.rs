@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 #[request(
     reply = String,
     route = Route::Slot(self.slot),
-    access = crate::any_of!(DESK_WRITE, HOTEL_WRITE, IMPORTS_WRITE, PRIVACY_WRITE, CLUSTER_MANAGE).or_services(&["reservations"]),
+    access = crate::any_of!(DESK_WRITE, BILLING_WRITE, HOTEL_WRITE, IMPORTS_WRITE, PRIVACY_WRITE, CLUSTER_MANAGE).or_services(&["reservations"]),
 )]
 pub struct KeepReply {
     /// Any slot, but the same for a retry.

@@ -281,6 +281,9 @@ pub enum Refusal {
     /// The booking has no saved card, so a guest cannot change to a rate plan with a deposit or a guarantee.
     #[refusal("refused-needs-saved-card", problem = problems::CHANGE_CLOSED)]
     NeedsSavedCard,
+    /// Another payment of the booking is in progress.
+    #[refusal("refused-payment-open", problem = problems::NOT_PAYABLE)]
+    PaymentOpen,
 }
 
 impl std::error::Error for Refusal {}
