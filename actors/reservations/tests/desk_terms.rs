@@ -19,11 +19,11 @@ use crate::common::*;
 use crate::rooms::clerk;
 
 const IBAN: &str = "DE89370400440532013000";
-const FLEXIBLE: usize = 0;
+pub const FLEXIBLE: usize = 0;
 const SAVER: usize = 1;
 
 /// On 1 December. Three nights cost 300 with a deposit of 30% and a late fee of 80%, or 270 in advance and without a refund.
-fn open_inn(change: impl FnOnce(&mut Hotel)) -> ReservationBench {
+pub fn open_inn(change: impl FnOnce(&mut Hotel)) -> ReservationBench {
     let deposit = |percent| PaymentTerms { due: PaymentDue::Deposit, percent, charge_days_before: None };
     let mut hotel = Hotel { taxes: Vec::new(), transfer_days: Some(5), ..hotel_with(deposit(30)) };
     hotel.invoicing.iban = Some(IBAN.into());
@@ -40,7 +40,12 @@ fn offer(bench: &ReservationBench, plan: usize) -> Quote {
     offers(bench, nights(DAY, 3), 2, 1).unwrap().remove(plan).quote
 }
 
-fn request(bench: &ReservationBench, plan: usize, payment: DeskPayment, terms: DeskTerms) -> BookForGuest {
+pub fn request(
+    bench: &ReservationBench,
+    plan: usize,
+    payment: DeskPayment,
+    terms: DeskTerms,
+) -> BookForGuest {
     BookForGuest { quote: offer(bench, plan), terms, room: None, ..booking(&open(), RoomId(0), payment) }
 }
 

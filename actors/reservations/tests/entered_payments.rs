@@ -28,8 +28,16 @@ pub fn now(bench: &ReservationBench, of: &Reservation) -> Reservation {
 
 /// Reports the success of the one payment that was opened since the last call.
 pub fn succeed(bench: &ReservationBench) -> BeginPayment {
-    let sent = sent_except_recovery_records(bench);
-    let [bank::Command::BeginPayment(begun)] = &sent[..] else { panic!("{sent:?}") };
+    let [begun] = succeed_all(bench).try_into().unwrap();
+    begun
+}
+
+pub fn succeed_all(bench: &ReservationBench) -> Vec<BeginPayment> {
+    sent_except_recovery_records(bench).iter().map(|sent| report_success(bench, sent)).collect()
+}
+
+fn report_success(bench: &ReservationBench, sent: &bank::Command) -> BeginPayment {
+    let bank::Command::BeginPayment(begun) = sent else { panic!("{sent:?}") };
     let Tender::AtHotel { method, invoice, by, value_date, .. } = begun.tender.clone() else { panic!() };
     let paid = PaymentSucceeded {
         reservation: begun.reservation,

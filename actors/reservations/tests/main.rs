@@ -115,6 +115,7 @@ mod services;
 mod several_rooms;
 mod split_lines;
 mod split_nights;
+mod statements;
 mod stays;
 mod stored;
 mod surge;
