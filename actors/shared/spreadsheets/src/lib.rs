@@ -1,10 +1,11 @@
-//! Spreadsheets that hotels bring and take: the import and export of reservations, rooming lists, reports and the journal. The REST API, the front desk and the command
-//! line share them.
+//! Spreadsheets that hotels bring and take: the import and export of reservations, rooming lists, bank statements, reports and the journal. The REST API,
+//! the front desk and the command line share them.
 //!
 //! Invariants: a file with an error imports nothing. A value with two meanings is asked for, and each guess and unread column is reported.
 //!
 //! Deliberately absent: business rules. `reservations` checks each row again, and counts the reports.
 
+pub mod bank_statement;
 pub mod bookings;
 mod columns;
 mod dialect;

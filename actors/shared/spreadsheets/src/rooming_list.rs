@@ -46,7 +46,7 @@ const COLUMNS: [&str; 17] = [
 ];
 const DATES: [&str; 3] = ["check_in", "check_out", "last_night"];
 /// A heading for the names is enough. Totals are rows too.
-const SHAPE: Shape = Shape { known_min: 1, rows_max: 2 * ROOMING_LINES_MAX };
+const SHAPE: Shape = Shape { known_min: 1, rows_max: 2 * ROOMING_LINES_MAX, ..Shape::BOOKINGS };
 /// Guests can come so many days before the block, or stay longer.
 const SHOULDER_DAYS: i32 = 7;
 /// As for any reservation.

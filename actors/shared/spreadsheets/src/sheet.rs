@@ -28,10 +28,16 @@ pub(crate) struct Shape {
     pub known_min: usize,
     /// Only one more row is read.
     pub rows_max: usize,
+    /// Whether a heading means one of its columns.
+    pub is_known: fn(&str) -> bool,
 }
 
 impl Shape {
-    pub const BOOKINGS: Self = Self { known_min: 3, rows_max: usize::MAX };
+    pub const BOOKINGS: Self = Self {
+        known_min: 3,
+        rows_max: usize::MAX,
+        is_known: |heading| !vocabulary::columns(heading).is_empty(),
+    };
 }
 
 /// The line in the file, from 1, and the values.
@@ -223,8 +229,7 @@ impl Top {
     }
 
     fn with(text: &str, delimiter: u8, shape: Shape, deadline: &Deadline) -> Self {
-        let is_known =
-            |value: &&String| value.len() <= HEADING_CHARS_MAX && !vocabulary::columns(value).is_empty();
+        let is_known = |value: &&String| value.len() <= HEADING_CHARS_MAX && (shape.is_known)(value);
         let counts = |row: Result<Row, Flaw>| match row {
             Ok((_, values)) => (
                 values.iter().filter(is_known).count(),

@@ -85,7 +85,7 @@ fn key(text: &str) -> String {
     words.concat()
 }
 
-fn meanings(kind: &'static str, text: &str) -> &'static [Meaning] {
+pub(crate) fn meanings(kind: &'static str, text: &str) -> &'static [Meaning] {
     WORDS.get(&(kind, key(text))).map_or(&[], Vec::as_slice)
 }
 

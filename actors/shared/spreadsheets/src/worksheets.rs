@@ -8,7 +8,7 @@ use language::Locale;
 
 use crate::sheet::{Flaw, HEADINGS_MAX, Shape, Top};
 use crate::words::one_line;
-use crate::{LineError, Sheet, vocabulary};
+use crate::{LineError, Sheet};
 
 /// Begins the line above a worksheet, which has its name.
 pub(crate) const MARK: &str = "▤ ";
@@ -48,11 +48,11 @@ pub(crate) fn stacked(
         Sheet::under(top, text, shape, locale, deadline).map_err(named)
     };
     let mut all = read(&parts[best])?;
-    let wanted = known_headings(&all);
+    let wanted = known_headings(&all, shape);
     all.worksheets.push((0, parts[best].0.to_owned()));
     for (_, part) in parts.iter().enumerate().filter(|(at, _)| *at != best) {
         match read(part) {
-            Ok(sheet) if known_headings(&sheet) == wanted => all.append(part.0, sheet),
+            Ok(sheet) if known_headings(&sheet, shape) == wanted => all.append(part.0, sheet),
             _ => all.unread_worksheets.push(part.0.to_owned()),
         }
         if all.headings.len() > HEADINGS_MAX {
@@ -64,8 +64,8 @@ pub(crate) fn stacked(
 }
 
 /// All headings if none is known. A column for private remarks makes no other table.
-fn known_headings(sheet: &Sheet) -> BTreeSet<String> {
-    let is_known = |heading: &String| !vocabulary::columns(heading).is_empty();
+fn known_headings(sheet: &Sheet, shape: Shape) -> BTreeSet<String> {
+    let is_known = |heading: &String| (shape.is_known)(heading);
     let has_known = sheet.headings.iter().any(is_known);
     sheet.headings.iter().filter(|one| !has_known || is_known(one)).map(|one| one.to_lowercase()).collect()
 }

@@ -26,7 +26,7 @@ use crate::{LineError, Upload, worksheets};
 const TEXT_BYTES_MAX: usize = 4 << 20;
 
 /// A process reads one upload at a time, because of its memory. Senders and hotels take turns.
-static READERS: LazyLock<FairQueue> = LazyLock::new(|| FairQueue::new(1, 1));
+pub(crate) static READERS: LazyLock<FairQueue> = LazyLock::new(|| FairQueue::new(1, 1));
 
 /// The table in a file.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -78,7 +78,8 @@ pub(crate) fn table(bytes: &[u8], locale: Locale, deadline: &Deadline) -> Result
     Ok(Table { text: worksheets::joined(sheets?), guess: None })
 }
 
-fn text(bytes: &[u8], locale: Locale) -> Result<Table, Fault> {
+/// The text of a file, and the name of its encoding if that was guessed.
+pub(crate) fn decoded(bytes: &[u8]) -> Result<(String, Option<&'static str>), Fault> {
     let (mut text, mut encoding, mut is_damaged) = UTF_8.decode(bytes);
     let is_guess = is_damaged && Encoding::for_bom(bytes).is_none();
     if is_guess {
@@ -89,12 +90,20 @@ fn text(bytes: &[u8], locale: Locale) -> Result<Table, Fault> {
     if text.contains('\0') {
         return Err(Fault::NotText);
     }
+    if is_damaged {
+        return Err(Fault::Unreadable);
+    }
+    Ok((text.into_owned(), is_guess.then(|| encoding.name())))
+}
+
+fn text(bytes: &[u8], locale: Locale) -> Result<Table, Fault> {
+    let (text, guess) = decoded(bytes)?;
     // Some programs call a web page `.xls`.
-    if is_damaged || ["<", "%PDF"].iter().any(|start| text.trim_start().starts_with(start)) {
+    if ["<", "%PDF"].iter().any(|start| text.trim_start().starts_with(start)) {
         return Err(Fault::Unreadable);
     }
     Ok(Table {
         text: text.replace("\r\n", "\n").replace('\r', "\n"),
-        guess: is_guess.then(|| words(locale, "guess-encoding", &[("name", encoding.name())])),
+        guess: guess.map(|name| words(locale, "guess-encoding", &[("name", name)])),
     })
 }
