@@ -38,7 +38,7 @@ RESOURCES = {
     "moves": "cluster/moves",
     "nodes": "cluster/nodes",
     "offers": "prices",
-    "payments": "reservations/charge reservations/payment-link",
+    "payments": "bank-statements reservations/charge reservations/payment-link",
     "ratePlans": "room-types/rate-plans",
     "refunds": "payments/refund-receipts payments/refunds",
     "reservationMessages": "reservations/messages",

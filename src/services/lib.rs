@@ -328,6 +328,7 @@ pub fn mount_pages(server: edge::Server, site: ui::Site) -> edge::Server {
     let sessions = Arc::clone(&site);
     server
         .body_limit(photos, photos_bytes_max)
+        .body_limit(ui::STATEMENT_FORM.0, ui::STATEMENT_FORM.1)
         .pages(ui::routes(Arc::clone(&site)))
         .session_user(move |request| ui::session_user(&sessions, request))
         .error_page(move |problem, request_id, headers| ui::error_page(&site, problem, request_id, headers))
@@ -410,6 +411,7 @@ pub fn mount_apis(
         )
         .body_limit(reservations_api::IMPORT_PATHS[0], reservations_api::IMPORT_BYTES_MAX)
         .body_limit(reservations_api::IMPORT_PATHS[1], reservations_api::IMPORT_BYTES_MAX)
+        .body_limit(reservations_api::STATEMENT_BODY.0, reservations_api::STATEMENT_BODY.1)
         .problems(contracts::reservations::problems::ALL);
     #[cfg(feature = "channels")]
     let server = server

@@ -5,6 +5,7 @@ mod accounts;
 mod administrators;
 mod apps;
 mod assistants;
+mod bank_statement;
 mod cards;
 mod chains;
 mod changes;

@@ -48,6 +48,8 @@ type Turn<'a> = group::Turn<'a, service::Ui>;
 
 /// The path of the form with a hotel's photos, whose body may be larger than others, and its maximum size in bytes.
 pub const PHOTOS_FORM: (&str, usize) = ("/desk/:hotel/photos", 32 << 20);
+/// The same of the form with a bank statement. A file that is a little too large gets the reader's message.
+pub const STATEMENT_FORM: (&str, usize) = ("/desk/:hotel/bank", 2 * spreadsheets::bank_statement::BYTES_MAX);
 
 /// All pages, for `edge::Server::pages`. Errors are rendered as pages.
 pub fn routes(site: Arc<Site>) -> BoxEndpoint<'static, Response> {

@@ -4,6 +4,7 @@ mod folder;
 mod hotels;
 mod reservations;
 mod short_lines;
+mod statement;
 
 use clap::Subcommand;
 
@@ -21,6 +22,9 @@ pub enum Arguments {
     /// Import a folder of `auberge export`: the hotel with its calendar, rooms, guests, companies, blocks, reservations, invoices, feeds
     /// and photos. No mail is sent and nothing is charged. An interrupted import can be run again.
     Folder(folder::Arguments),
+    /// Match a bank statement with deposits, invoices and portals' bookings. Records the certain matches, and lists the other transfers.
+    /// A transfer is recorded once, however often it is imported.
+    Statement(statement::Arguments),
 }
 
 /// Runs the command.
@@ -29,5 +33,6 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
         Arguments::Folder(arguments) => folder::run(arguments).await,
         Arguments::Hotels(arguments) => hotels::run(arguments).await,
         Arguments::Reservations(arguments) => reservations::run(arguments).await,
+        Arguments::Statement(arguments) => statement::run(arguments).await,
     }
 }

@@ -49,9 +49,16 @@ impl Gallery {
             let path = format!("/desk/{}/bookings/{}{page}", party.hotel, party.id);
             list.push((format!("Desk, booking: {name} (sign in as staff first)"), path));
         }
-        for page in
-            ["enquiries", "options", "deposits", "missing-invoices", "cash", "housekeeping", "breakfast"]
-        {
+        for page in [
+            "enquiries",
+            "options",
+            "deposits",
+            "bank",
+            "missing-invoices",
+            "cash",
+            "housekeeping",
+            "breakfast",
+        ] {
             list.push((
                 format!("Desk, {page} (sign in as staff first)"),
                 format!("/desk/{}/{page}", party.hotel),

@@ -4,6 +4,7 @@ mod access;
 mod account_numbers;
 mod accounts;
 mod all_pages;
+mod bank_statement;
 mod blocks;
 mod bookings;
 mod books;

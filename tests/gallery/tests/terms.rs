@@ -9,9 +9,9 @@ use crate::site::Site;
 use crate::steps::sign_in;
 
 const IBAN: &str = "DE89 3704 0044 0532 0130 00";
-const STAY: &str = "check_in=2025-04-10&check_out=2025-04-12";
+pub const STAY: &str = "check_in=2025-04-10&check_out=2025-04-12";
 
-async fn hotel_with_transfers(site: &Site) -> HotelId {
+pub async fn hotel_with_transfers(site: &Site) -> HotelId {
     let id = gallery::hotel(0);
     let ManagedHotel { mut hotel, version, .. } = site.as_administrator(GetManagedHotel { hotel: id }).await;
     (hotel.invoicing.iban, hotel.transfer_days) = (Some(IBAN.replace(' ', "")), Some(5));

@@ -43,6 +43,7 @@ use reservations::documents::hotel_time;
 use use_cases::authors::Authors;
 
 pub use books::InvoiceWriter;
+pub use money::bank_statement::STATEMENT_BODY;
 pub use transfer::export::{IMPORT_BYTES_MAX, IMPORT_PATHS};
 
 #[derive(Tags)]
@@ -124,6 +125,7 @@ pub fn api(
                 money::invoices::Api(shared.clone()),
                 money::missing_invoices::Api(shared.clone()),
                 money::bill::Api(shared.clone()),
+                money::bank_statement::Api(shared.clone()),
             ),
             money::folio_lines::Api(shared.clone()),
             companies::operations::Api(shared.clone()),

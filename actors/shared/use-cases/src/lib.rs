@@ -5,6 +5,7 @@
 
 pub mod accounts;
 pub mod authors;
+pub mod bank_statement;
 pub mod booking;
 pub mod books;
 pub mod changes;

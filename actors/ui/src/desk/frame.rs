@@ -61,6 +61,7 @@ pub(super) enum Section {
     Enquiries,
     Options,
     Deposits,
+    Bank,
     Reports,
     Books,
     Rates,

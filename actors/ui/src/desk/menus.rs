@@ -67,6 +67,7 @@ pub(super) fn bar(desk: &Desk) -> Vec<BarMenu> {
         entry("invoices", "desk-invoices", "i", !hotel.invoicing.disabled),
         entry("companies", "desk-companies", "", uses.companies),
         entry("deposits", "desk-unpaid-deposits", "", uses.unpaid_deposits),
+        entry("bank", "desk-bank-statement", "", hotel.invoicing.iban.is_some()),
     ];
     finance.retain(|entry| entry.section != "cash" || hotel.takes_cash());
     finance.extend(role.may(scope::REPORTS_READ).then(|| entry("reports", "desk-reports", "p", true)));

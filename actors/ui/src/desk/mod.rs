@@ -4,6 +4,7 @@
 //! Deliberately absent: business rules. The services decide, and [`words`] explains their refusals.
 
 mod actions;
+mod bank_statement;
 mod blocks;
 mod booking;
 mod bookings;
@@ -117,6 +118,7 @@ pub(crate) fn add_to(routes: Route) -> Route {
         .at("/desk/:hotel/enquiries/dismiss", post(enquiries::dismiss))
         .at("/desk/:hotel/options", get(deadlines::show))
         .at("/desk/:hotel/deposits", get(deadlines::show))
+        .at("/desk/:hotel/bank", get(bank_statement::show).post(bank_statement::send))
         .at("/desk/:hotel/blocks", get(blocks::list))
         .at("/desk/:hotel/blocks/new", get_and_post(blocks::edit::show))
         .at("/desk/:hotel/blocks/:block", get(blocks::show))

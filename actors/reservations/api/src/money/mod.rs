@@ -1,5 +1,6 @@
 //! Postings to a folio, collection and invoices.
 
+pub(super) mod bank_statement;
 pub(super) mod bill;
 pub(super) mod collection;
 pub(super) mod corrections;
