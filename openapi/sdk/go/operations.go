@@ -6031,6 +6031,40 @@ func (group *PaymentsAPI) GetReceipt(ctx context.Context, paymentID string, opti
 	}, options)
 }
 
+// ImportBankStatementParams are the parameters of Payments.ImportBankStatement.
+type ImportBankStatementParams struct {
+	// If true, nothing changes: the response has the matches
+	DryRun *bool
+}
+
+func (params *ImportBankStatementParams) query() url.Values {
+	query := url.Values{}
+	if params != nil {
+		set(query, "dry_run", params.DryRun)
+	}
+	return query
+}
+
+// ImportBankStatement: Import a bank statement.
+//
+// Matches its lines with deposits, invoices, and the open items of companies and portals, and records the
+// certain matches as bank transfers. Send the same file again with `accept`, `undo` or `corrections` to decide
+// about the others.
+//
+// A line is recorded once, also if statements overlap, and no name or text of it is stored. A statement of
+// another account or currency, or with a line that cannot be read, is refused and records nothing.
+//
+// Scope: `billing:write` or `hotel:manage`.
+func (group *PaymentsAPI) ImportBankStatement(ctx context.Context, hotelID string, body *BankStatementImport, params *ImportBankStatementParams, options ...Option) (*BankStatementResult, error) {
+	return send[BankStatementResult](ctx, group.client, call{
+		method: http.MethodPost,
+		path:   expand("/v1/hotels/{hotel_id}/bank-statements", hotelID),
+		query:  params.query(),
+		body:   optional(body),
+		keyed:  true,
+	}, options)
+}
+
 // ListPaymentsParams are the parameters of Payments.List.
 type ListPaymentsParams struct {
 	// Only payments of this reservation

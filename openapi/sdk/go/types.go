@@ -313,6 +313,89 @@ const (
 	BalancingStateOff    BalancingState = "off"
 )
 
+// The reference that a payer should have given.
+type BankLineCorrection struct {
+	// The `line` of the result.
+	Line int32 `json:"line"`
+	// One or more numbers of bookings or invoices.
+	PaymentReference string `json:"payment_reference"`
+}
+
+// A bank statement, with the decisions about its lines.
+type BankStatementImport struct {
+	// The `match_key` of each line whose `suggestions` are to be recorded.
+	Accept []string `json:"accept,omitempty"`
+	// The right references of lines that have a wrong one, or none.
+	Corrections []BankLineCorrection `json:"corrections,omitempty"`
+	// The file in Base64, with at most 16 MiB and 10,000 lines: CAMT.053, a ZIP archive of such files, or a bank's
+	// CSV, XLS or XLSX.
+	StatementFile string `json:"statement_file"`
+	// The `match_key` of each line that is `recorded` or `returned`, and whose `transfers` are to be voided. It
+	// needs `refunds:write` and a recent sign-in.
+	Undo []string `json:"undo,omitempty"`
+}
+
+// A line of a bank statement, and its match.
+type BankStatementLine struct {
+	// The name of the payer or the payee.
+	Counterparty string `json:"counterparty"`
+	// The day on which the bank has booked it.
+	Date string `json:"date"`
+	// Why it was not recorded, or not taken back.
+	Detail string `json:"detail,omitempty"`
+	// Its line in a table, or its place in CAMT, from 1.
+	Line int64 `json:"line"`
+	// For `accept` and `undo`. It changes with the match.
+	MatchKey string `json:"match_key"`
+	// The evidence for the `suggestions`: `booking_number`, `invoice_number`, `similar_number`, `name` or `amount`.
+	MatchReason string `json:"match_reason,omitempty"`
+	// `recorded`; `certain`, in a dry run; `likely`; `possible_duplicate` of the `transfers`; `returned` by the
+	// bank; `undone`, if it was taken back; or `unmatched`.
+	MatchStatus string `json:"match_status"`
+	// In minor units. Negative if the money has left the account.
+	NetAmount int64 `json:"net_amount"`
+	// The payment reference.
+	Remittance string `json:"remittance"`
+	// The payments to record.
+	Suggestions []BankStatementShare `json:"suggestions"`
+	// The payments that the line is, may be, or returns.
+	Transfers []BankStatementShare `json:"transfers"`
+}
+
+// The result of a bank statement.
+type BankStatementResult struct {
+	// That of all amounts.
+	Currency string `json:"currency"`
+	// The number of lines that this request has recorded.
+	RecordedCount int32 `json:"recorded_count"`
+	// All booked lines, as they are afterwards.
+	StatementLines []BankStatementLine `json:"statement_lines"`
+	// The number of lines that it has taken back.
+	UndoneCount int32 `json:"undone_count"`
+}
+
+// The payment of one booking or company.
+type BankStatementShare struct {
+	// In minor units.
+	Amount int64 `json:"amount"`
+	// The number of that reservation.
+	BookingNumber string `json:"booking_number,omitempty"`
+	// Absent for a booking.
+	CompanyID string `json:"company_id,omitempty"`
+	// The name of the booker or the company.
+	DebtorName string `json:"debtor_name"`
+	// For a company's transfer: the number of its entry.
+	EntryNumber *int64 `json:"entry_number,omitempty"`
+	// For a suggestion: the open amount that is the nearest to it.
+	ExpectedAmount *int64 `json:"expected_amount,omitempty"`
+	// For a suggestion: the invoices that it settles.
+	InvoiceIds []string `json:"invoice_ids"`
+	// For a booking's transfer.
+	PaymentID string `json:"payment_id,omitempty"`
+	// Absent for a company.
+	ReservationID string `json:"reservation_id,omitempty"`
+}
+
 // A kind of bed.
 type Bed string
 

@@ -454,6 +454,124 @@ crate::values::open_enum! {
     }
 }
 
+/// The reference that a payer should have given.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct BankLineCorrection {
+    /// The `line` of the result.
+    #[serde(rename = "line")]
+    pub line: i32,
+    /// One or more numbers of bookings or invoices.
+    #[serde(rename = "payment_reference")]
+    pub payment_reference: String,
+}
+
+/// A bank statement, with the decisions about its lines.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct BankStatementImport {
+    /// The `match_key` of each line whose `suggestions` are to be recorded.
+    #[serde(rename = "accept", skip_serializing_if = "Option::is_none")]
+    pub accept: Option<Vec<String>>,
+    /// The right references of lines that have a wrong one, or none.
+    #[serde(rename = "corrections", skip_serializing_if = "Option::is_none")]
+    pub corrections: Option<Vec<models::BankLineCorrection>>,
+    /// The file in Base64, with at most 16 MiB and 10,000 lines: CAMT.053, a ZIP archive of such files, or a bank's
+    /// CSV, XLS or XLSX.
+    #[serde(rename = "statement_file")]
+    pub statement_file: String,
+    /// The `match_key` of each line that is `recorded` or `returned`, and whose `transfers` are to be voided. It
+    /// needs `refunds:write` and a recent sign-in.
+    #[serde(rename = "undo", skip_serializing_if = "Option::is_none")]
+    pub undo: Option<Vec<String>>,
+}
+
+/// A line of a bank statement, and its match.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct BankStatementLine {
+    /// The name of the payer or the payee.
+    #[serde(rename = "counterparty")]
+    pub counterparty: String,
+    /// The day on which the bank has booked it.
+    #[serde(rename = "date")]
+    pub date: String,
+    /// Why it was not recorded, or not taken back.
+    #[serde(rename = "detail", skip_serializing_if = "Option::is_none")]
+    pub detail: Option<String>,
+    /// Its line in a table, or its place in CAMT, from 1.
+    #[serde(rename = "line")]
+    pub line: i64,
+    /// For `accept` and `undo`. It changes with the match.
+    #[serde(rename = "match_key")]
+    pub match_key: String,
+    /// The evidence for the `suggestions`: `booking_number`, `invoice_number`, `similar_number`, `name` or `amount`.
+    #[serde(rename = "match_reason", skip_serializing_if = "Option::is_none")]
+    pub match_reason: Option<String>,
+    /// `recorded`; `certain`, in a dry run; `likely`; `possible_duplicate` of the `transfers`; `returned` by the
+    /// bank; `undone`, if it was taken back; or `unmatched`.
+    #[serde(rename = "match_status")]
+    pub match_status: String,
+    /// In minor units. Negative if the money has left the account.
+    #[serde(rename = "net_amount")]
+    pub net_amount: i64,
+    /// The payment reference.
+    #[serde(rename = "remittance")]
+    pub remittance: String,
+    /// The payments to record.
+    #[serde(rename = "suggestions")]
+    pub suggestions: Vec<models::BankStatementShare>,
+    /// The payments that the line is, may be, or returns.
+    #[serde(rename = "transfers")]
+    pub transfers: Vec<models::BankStatementShare>,
+}
+
+/// The result of a bank statement.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct BankStatementResult {
+    /// That of all amounts.
+    #[serde(rename = "currency")]
+    pub currency: String,
+    /// The number of lines that this request has recorded.
+    #[serde(rename = "recorded_count")]
+    pub recorded_count: i32,
+    /// All booked lines, as they are afterwards.
+    #[serde(rename = "statement_lines")]
+    pub statement_lines: Vec<models::BankStatementLine>,
+    /// The number of lines that it has taken back.
+    #[serde(rename = "undone_count")]
+    pub undone_count: i32,
+}
+
+/// The payment of one booking or company.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct BankStatementShare {
+    /// In minor units.
+    #[serde(rename = "amount")]
+    pub amount: i64,
+    /// The number of that reservation.
+    #[serde(rename = "booking_number", skip_serializing_if = "Option::is_none")]
+    pub booking_number: Option<String>,
+    /// Absent for a booking.
+    #[serde(rename = "company_id", skip_serializing_if = "Option::is_none")]
+    pub company_id: Option<String>,
+    /// The name of the booker or the company.
+    #[serde(rename = "debtor_name")]
+    pub debtor_name: String,
+    /// For a company's transfer: the number of its entry.
+    #[serde(rename = "entry_number", skip_serializing_if = "Option::is_none")]
+    pub entry_number: Option<i64>,
+    /// For a suggestion: the open amount that is the nearest to it.
+    #[serde(rename = "expected_amount", skip_serializing_if = "Option::is_none")]
+    pub expected_amount: Option<i64>,
+    /// For a suggestion: the invoices that it settles.
+    #[serde(rename = "invoice_ids")]
+    pub invoice_ids: Vec<String>,
+    /// For a booking's transfer.
+    #[serde(rename = "payment_id", skip_serializing_if = "Option::is_none")]
+    pub payment_id: Option<String>,
+    /// Absent for a company.
+    #[serde(rename = "reservation_id", skip_serializing_if = "Option::is_none")]
+    pub reservation_id: Option<String>,
+}
+
 crate::values::open_enum! {
     /// A kind of bed.
     Bed {
@@ -8465,6 +8583,14 @@ crate::values::open_enum! {
         DrivingLicence = "driving_licence",
         Other = "other",
     }
+}
+
+/// Query parameters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct ImportBankStatementParams {
+    /// If true, nothing changes: the response has the matches
+    #[serde(rename = "dry_run", skip_serializing_if = "Option::is_none")]
+    pub dry_run: Option<bool>,
 }
 
 /// An invalid field.

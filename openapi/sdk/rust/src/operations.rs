@@ -4564,6 +4564,28 @@ impl PaymentsApi<'_> {
         Request::new(self.0, Method::GET, "/v1/payments/{payment_id}/receipt.pdf", &[&payment_id], bytes)
     }
 
+    /// Import a bank statement.
+    ///
+    /// Matches its lines with deposits, invoices, and the open items of companies and portals, and records the
+    /// certain matches as bank transfers. Send the same file again with `accept`, `undo` or `corrections` to decide
+    /// about the others.
+    ///
+    /// A line is recorded once, also if statements overlap, and no name or text of it is stored. A statement of
+    /// another account or currency, or with a line that cannot be read, is refused and records nothing.
+    ///
+    /// Scope: `billing:write` or `hotel:manage`.
+    pub fn import_bank_statement(
+        &self,
+        hotel_id: &str,
+        body: &BankStatementImport,
+        params: &models::ImportBankStatementParams,
+    ) -> Request<models::BankStatementResult> {
+        Request::new(self.0, Method::POST, "/v1/hotels/{hotel_id}/bank-statements", &[&hotel_id], json)
+            .query(params)
+            .keyed()
+            .body(body)
+    }
+
     /// List payments.
     ///
     /// Newest first: your own, those of your hotels, or all for an administrator.

@@ -3925,6 +3925,37 @@ class PaymentSettings(_Resource):
 class Payments(_Resource):
     """Operations on payments."""
 
+    def import_bank_statement(
+        self,
+        hotel_id: str,
+        body: models.BankStatementImport,
+        *,
+        dry_run: bool | None = None,
+        idempotency_key: str | None = None,
+    ) -> models.BankStatementResult:
+        """Import a bank statement.
+
+        Matches its lines with deposits, invoices, and the open items of companies and portals, and records the certain matches as bank
+        transfers. Send the same file again with `accept`, `undo` or `corrections` to decide about the others.
+
+        A line is recorded once, also if statements overlap, and no name or text of it is stored. A statement of another account or currency, or with
+        a line that cannot be read, is refused and records nothing.
+
+        Scope: `billing:write` or `hotel:manage`.
+
+        - `dry_run`: If true, nothing changes: the response has the matches
+        """
+        response = self._transport.send(
+            Call(
+                "POST",
+                path("/v1/hotels/{}/bank-statements", hotel_id),
+                body=body,
+                query={"dry_run": dry_run},
+                idempotency_key=idempotency_key or new_key(),
+            )
+        )
+        return response.model(models.BankStatementResult)
+
     def list(
         self,
         *,

@@ -258,6 +258,94 @@ class Balance(Model):
     """
 
 
+class BankLineCorrection(Model):
+    """
+    The reference that a payer should have given.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    line: int
+    """
+    The `line` of the result.
+    """
+    payment_reference: str
+    """
+    One or more numbers of bookings or invoices.
+    """
+
+
+class BankStatementImport(Model):
+    """
+    A bank statement, with the decisions about its lines.
+    """
+
+    model_config = ConfigDict(
+        extra="forbid",
+    )
+    accept: list[str] = []
+    """
+    The `match_key` of each line whose `suggestions` are to be recorded.
+    """
+    corrections: list[BankLineCorrection] = Field([], validate_default=True)
+    """
+    The right references of lines that have a wrong one, or none.
+    """
+    statement_file: str
+    """
+    The file in Base64, with at most 16 MiB and 10,000 lines: CAMT.053, a ZIP archive of such files, or a bank's CSV, XLS or XLSX.
+    """
+    undo: list[str] = []
+    """
+    The `match_key` of each line that is `recorded` or `returned`, and whose `transfers` are to be voided. It needs `refunds:write`
+    and a recent sign-in.
+    """
+
+
+class BankStatementShare(Model):
+    """
+    The payment of one booking or company.
+    """
+
+    amount: int
+    """
+    In minor units.
+    """
+    booking_number: str | None = None
+    """
+    The number of that reservation.
+    """
+    company_id: str | None = None
+    """
+    Absent for a booking.
+    """
+    debtor_name: str
+    """
+    The name of the booker or the company.
+    """
+    entry_number: int | None = None
+    """
+    For a company's transfer: the number of its entry.
+    """
+    expected_amount: int | None = None
+    """
+    For a suggestion: the open amount that is the nearest to it.
+    """
+    invoice_ids: list[str]
+    """
+    For a suggestion: the invoices that it settles.
+    """
+    payment_id: str | None = None
+    """
+    For a booking's transfer.
+    """
+    reservation_id: str | None = None
+    """
+    Absent for a company.
+    """
+
+
 class BlockNight(Model):
     """
     The pick-up of a room type on one night.
@@ -8322,6 +8410,81 @@ class BackupPage(Model):
     unreachable: list[str] | None = None
     """
     Present if shards did not answer, whose items are therefore missing: `reservations/3`. To get all items, list again later, from the first page.
+    """
+
+
+class BankStatementLine(Model):
+    """
+    A line of a bank statement, and its match.
+    """
+
+    counterparty: str
+    """
+    The name of the payer or the payee.
+    """
+    date: date_aliased
+    """
+    The day on which the bank has booked it.
+    """
+    detail: str | None = None
+    """
+    Why it was not recorded, or not taken back.
+    """
+    line: int
+    """
+    Its line in a table, or its place in CAMT, from 1.
+    """
+    match_key: str
+    """
+    For `accept` and `undo`. It changes with the match.
+    """
+    match_reason: str | None = None
+    """
+    The evidence for the `suggestions`: `booking_number`, `invoice_number`, `similar_number`, `name` or `amount`.
+    """
+    match_status: str
+    """
+    `recorded`; `certain`, in a dry run; `likely`; `possible_duplicate` of the `transfers`; `returned` by the bank; `undone`, if it
+    was taken back; or `unmatched`.
+    """
+    net_amount: int
+    """
+    In minor units. Negative if the money has left the account.
+    """
+    remittance: str
+    """
+    The payment reference.
+    """
+    suggestions: list[BankStatementShare]
+    """
+    The payments to record.
+    """
+    transfers: list[BankStatementShare]
+    """
+    The payments that the line is, may be, or returns.
+    """
+
+
+class BankStatementResult(Model):
+    """
+    The result of a bank statement.
+    """
+
+    currency: str
+    """
+    That of all amounts.
+    """
+    recorded_count: int
+    """
+    The number of lines that this request has recorded.
+    """
+    statement_lines: list[BankStatementLine]
+    """
+    All booked lines, as they are afterwards.
+    """
+    undone_count: int
+    """
+    The number of lines that it has taken back.
     """
 
 

@@ -2850,6 +2850,21 @@ export class PaymentSettingsResource extends Resource {
 /** Operations on payments. */
 export class PaymentsResource extends Resource {
   /**
+   * Import a bank statement.
+   *
+   * Matches its lines with deposits, invoices, and the open items of companies and portals, and records the certain matches as bank
+   * transfers. Send the same file again with `accept`, `undo` or `corrections` to decide about the others.
+   *
+   * A line is recorded once, also if statements overlap, and no name or text of it is stored. A statement of another account or currency, or with
+   * a line that cannot be read, is refused and records nothing.
+   *
+   * Scope: `billing:write` or `hotel:manage`.
+   */
+  importBankStatement(hotelId: string, body: types.BankStatementImport, query?: types.ImportBankStatementQuery, options?: CallOptions & KeyOption): Promise<types.BankStatementResult> {
+    return this.transport.json({ method: "POST", path: path`/v1/hotels/${hotelId}/bank-statements`, body, query, takesKey: true }, options);
+  }
+
+  /**
    * List payments.
    *
    * Newest first: your own, those of your hotels, or all for an administrator.

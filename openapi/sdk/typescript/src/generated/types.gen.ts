@@ -527,6 +527,158 @@ export type Balance = {
 export type BalancingState = 'on' | 'paused' | 'off' | (string & {});
 
 /**
+ * The reference that a payer should have given.
+ */
+export type BankLineCorrection = {
+    /**
+     * The `line` of the result.
+     */
+    line: number;
+    /**
+     * One or more numbers of bookings or invoices.
+     */
+    payment_reference: string;
+};
+
+/**
+ * A bank statement, with the decisions about its lines.
+ */
+export type BankStatementImport = {
+    /**
+     * The `match_key` of each line whose `suggestions` are to be recorded.
+     */
+    accept?: Array<string>;
+    /**
+     * The right references of lines that have a wrong one, or none.
+     */
+    corrections?: Array<BankLineCorrection>;
+    /**
+     * The file in Base64, with at most 16 MiB and 10,000 lines: CAMT.053, a ZIP archive of such files, or a bank's CSV, XLS or XLSX.
+     */
+    statement_file: string;
+    /**
+     * The `match_key` of each line that is `recorded` or `returned`, and whose `transfers` are to be voided. It needs `refunds:write`
+     * and a recent sign-in.
+     */
+    undo?: Array<string>;
+};
+
+/**
+ * A line of a bank statement, and its match.
+ */
+export type BankStatementLine = {
+    /**
+     * The name of the payer or the payee.
+     */
+    counterparty: string;
+    /**
+     * The day on which the bank has booked it.
+     */
+    date: string;
+    /**
+     * Why it was not recorded, or not taken back.
+     */
+    detail?: string;
+    /**
+     * Its line in a table, or its place in CAMT, from 1.
+     */
+    line: number;
+    /**
+     * For `accept` and `undo`. It changes with the match.
+     */
+    match_key: string;
+    /**
+     * The evidence for the `suggestions`: `booking_number`, `invoice_number`, `similar_number`, `name` or `amount`.
+     */
+    match_reason?: string;
+    /**
+     * `recorded`; `certain`, in a dry run; `likely`; `possible_duplicate` of the `transfers`; `returned` by the bank; `undone`, if it
+     * was taken back; or `unmatched`.
+     */
+    match_status: string;
+    /**
+     * In minor units. Negative if the money has left the account.
+     */
+    net_amount: number;
+    /**
+     * The payment reference.
+     */
+    remittance: string;
+    /**
+     * The payments to record.
+     */
+    suggestions: Array<BankStatementShare>;
+    /**
+     * The payments that the line is, may be, or returns.
+     */
+    transfers: Array<BankStatementShare>;
+};
+
+/**
+ * The result of a bank statement.
+ */
+export type BankStatementResult = {
+    /**
+     * That of all amounts.
+     */
+    currency: string;
+    /**
+     * The number of lines that this request has recorded.
+     */
+    recorded_count: number;
+    /**
+     * All booked lines, as they are afterwards.
+     */
+    statement_lines: Array<BankStatementLine>;
+    /**
+     * The number of lines that it has taken back.
+     */
+    undone_count: number;
+};
+
+/**
+ * The payment of one booking or company.
+ */
+export type BankStatementShare = {
+    /**
+     * In minor units.
+     */
+    amount: number;
+    /**
+     * The number of that reservation.
+     */
+    booking_number?: string;
+    /**
+     * Absent for a booking.
+     */
+    company_id?: string;
+    /**
+     * The name of the booker or the company.
+     */
+    debtor_name: string;
+    /**
+     * For a company's transfer: the number of its entry.
+     */
+    entry_number?: number;
+    /**
+     * For a suggestion: the open amount that is the nearest to it.
+     */
+    expected_amount?: number;
+    /**
+     * For a suggestion: the invoices that it settles.
+     */
+    invoice_ids: Array<string>;
+    /**
+     * For a booking's transfer.
+     */
+    payment_id?: string;
+    /**
+     * Absent for a company.
+     */
+    reservation_id?: string;
+};
+
+/**
  * A kind of bed.
  */
 export type Bed = 'king' | 'queen' | 'double' | 'single' | 'bunk' | 'sofa' | (string & {});
@@ -17995,6 +18147,16 @@ export type ListArrivalsQuery = {
      * The `next_cursor` of the previous page. Valid for the same filters and order only.
      */
     cursor?: string;
+};
+
+/**
+ * Query parameters of `payments.importBankStatement`.
+ */
+export type ImportBankStatementQuery = {
+    /**
+     * If true, nothing changes: the response has the matches
+     */
+    dry_run?: boolean;
 };
 
 /**

@@ -177,6 +177,34 @@ public final class PaymentsApi {
     }
 
     /**
+     * Import a bank statement.
+     *
+     * Matches its lines with deposits, invoices, and the open items of companies and portals, and records the
+     * certain matches as bank transfers. Send the same file again with {@code accept}, {@code undo} or {@code corrections} to decide
+     * about the others.
+     *
+     * A line is recorded once, also if statements overlap, and no name or text of it is stored. A statement of
+     * another account or currency, or with a line that cannot be read, is refused and records nothing.
+     *
+     * Scope: {@code billing:write} or {@code hotel:manage}.
+     */
+    public BankStatementResult importBankStatement(String hotelId, BankStatementImport body) {
+        return importBankStatement(hotelId, body, null, RequestOptions.NONE);
+    }
+
+    /** The same with parameters. */
+    public BankStatementResult importBankStatement(String hotelId, BankStatementImport body, ImportBankStatementParams params) {
+        return importBankStatement(hotelId, body, params, RequestOptions.NONE);
+    }
+
+    /** The same with options for this request. */
+    public BankStatementResult importBankStatement(
+            String hotelId, BankStatementImport body, ImportBankStatementParams params, RequestOptions options) {
+        return transport.send(new Call("POST", "/v1/hotels/{hotel_id}/bank-statements", List.of(hotelId), params, body, true), options,
+                BankStatementResult.class);
+    }
+
+    /**
      * Move credit to another reservation.
      *
      * For staff of the hotel. The amount is paid out of this payment and into a new one, both with the method
