@@ -21,7 +21,7 @@ LOADER = Path(__file__).parent.parent / "third_party" / "books.py"
 
 
 def differences(site: Installation, ledger: Ledger, books: Books, stories: list[Story]) -> list[str]:
-    found = _balances_left(site, ledger, stories) + _portals_left(site, ledger)
+    found = _balances_left(site, ledger, stories) + _portals_left(site, ledger) + site.statements.differences()
     recorded, tomorrow = dict(books.hashes), ledger.today + DAY
     site.advance(datetime.combine(tomorrow, MORNING))
     wait_for("the last day to close", lambda: books.read_closed_days(site) == tomorrow)

@@ -35,6 +35,7 @@ PORTAL_DEPOSIT = 3000
 # The payment terms that the desk chooses for a deposit by transfer. The rest is paid at the hotel.
 TRANSFER = "Transfer"
 TRANSFER_PERCENT = 30
+IBAN = "PT50000201231234567890154"
 
 
 @dataclass(frozen=True)

@@ -23,6 +23,7 @@ from cluster import Cluster
 from hotel import Stay, Terms
 from parties import Company, Group
 from plain_client import PlainClient
+from statements import Statements
 from steps import Booking
 from waiting import STUCK_SECS, Failure, attempts, wait_for
 
@@ -61,6 +62,7 @@ class Installation:
         self.blocks: dict[Group, str] = {}
         self.invoices: dict[tuple[Company, int], str] = {}
         """By the number of their posting."""
+        self.statements = Statements()
 
         self.visitor = Auberge(cluster.url, http_client=httpx.Client(transport=self._balancer))
         self.partner = self._client("--name", "Travel agent", "--scope", BOOKING_SCOPES)
@@ -93,6 +95,8 @@ class Installation:
         self.parking_id = created.extras[0].id
         till = {"articles": list(hotel.ARTICLES.values()), "payment_methods": hotel.PAYMENT_METHODS}
         articles = self.settings.insist("PATCH", f"/v1/hotels/{self.id}", till).json()["articles"]
+        treasurer = self._plain("Treasurer", "hotel:write bank_details:write")
+        treasurer.insist("PATCH", f"/v1/hotels/{self.id}", {"invoicing": {"iban": hotel.IBAN}})
         self.articles: dict[str, str] = {kind: one["id"] for kind, one in zip(hotel.ARTICLES, articles, strict=True)}
         doors = [
             RoomCreate(number=f"{code}{number + 1}", room_type_id=self.room_types[code].id)

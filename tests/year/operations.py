@@ -12,6 +12,7 @@ from door_lock import check_room_kept
 from hotel import euros
 from installation import Installation
 from ledger import Account, Entry
+from statements import Transfer
 from waiting import Failure, attempts, wait_for
 
 ADDRESS = {"address": "Avenida da Liberdade 10", "postcode": "1250-144", "city": "Lisbon", "country": "PT"}
@@ -36,8 +37,9 @@ def send(site: Installation, entry: Entry) -> None:
         case steps.AcceptOption():
             desk.reservations.confirm(id_, models.ReservationConfirm())
         case steps.PayDeposit():
-            transfer = models.PaymentCreate(reservation_id=id_, payment_method="bank_transfer", amount=payment)
-            site.desk.payments.create(transfer)
+            booked = desk.reservations.get(id_)
+            deposit = Transfer(id_, booked.booking_number, booked.guest.name, payment)
+            site.statements.receive(site.cashier, site.now().date(), deposit)
         case steps.InSecondRoom(step) if after.second:
             _in_second_room(site, id_, step, after.second)
         case steps.Change():
