@@ -8,7 +8,7 @@ import { printProfiles } from "./support/profile.mjs";
 import { describeHardware, isDocumented, table, writePart } from "./support/tables.mjs";
 
 // These share the servers of one large hotel. `desk` is the last, because it closes a month and restores the store.
-const AT_LARGE_HOTEL = ["chart", "upkeep", "desk"];
+const AT_LARGE_HOTEL = ["chart", "statement", "upkeep", "desk"];
 const PARTS = [
   "sweep", ...AT_LARGE_HOTEL, "search", "holds", "replication", "costs", "pages", "life", "idle", "failover", "placement", "balance", "channels",
 ];
