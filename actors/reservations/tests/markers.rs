@@ -41,7 +41,8 @@ const NOT_SENT: [(&str, &str); 3] = [
     ),
     (
         "an erasure lists companies and blocks as kept",
-        "CreateCompany PutBlock RecordCompanyPayment ReverseCompanyPayment SettleBookings UpdateCompany WriteOffCompanyItem",
+        "CreateCompany PutBlock RecordCompanyPayment RecordTransfer ReverseCompanyPayment SettleBookings UpdateCompany \
+         WriteOffCompanyItem",
     ),
 ];
 
