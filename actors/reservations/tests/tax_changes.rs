@@ -14,6 +14,7 @@ use crate::change_stay::{change, change_to, check, offer, pay_change};
 use crate::common::*;
 use crate::companies::booking;
 use crate::reinstate::reinstate;
+use crate::several_rooms::{for_change, one_room};
 use crate::tourist_tax::tax;
 use crate::transfer::{import, successor};
 
@@ -98,6 +99,32 @@ fn a_tax_that_has_not_changed_is_not_rounded_again() {
         assert_eq!(percentages(&found)[2].0, 25);
         assert_eq!((found.as_quote().nightly, found.balance()), (vec![price; 3], 0));
     }
+}
+
+#[test]
+fn a_line_that_rounds_a_tax_is_kept_when_another_tax_changes() {
+    let city = TaxRule::new("City tax", Percent::from_basis_points(500), false).of_kind(TaxKind::Sales);
+    let mut rounded = 0;
+    for (price, absorbs_tax_changes) in (10_005..10_015).flat_map(|price| [(price, false), (price, true)]) {
+        let mut inn = Hotel { taxes: vec![vat(10, true), city.clone()], absorbs_tax_changes, ..hotel() };
+        inn.room_types[0].rate_plans[0].amount = price;
+        let bench = open_with(inn);
+        let held = hold(&bench, &user("ann"), quote(&bench, nights(DAY, 4), 2)).unwrap();
+        pay(&bench, &held, 1);
+        let shorter = for_change(&bench, &desk(), &held, one_room(1, nights(DAY, 3), 2)).unwrap().remove(0);
+        change_to(&bench, &desk(), &held, shorter, None).unwrap();
+        let before = stored(&bench, &held);
+        rounded +=
+            before.folio.standing().filter(|(_, line)| matches!(line.item, FolioItem::Tax { .. })).count();
+        save(&bench, |hotel| hotel.taxes.splice(..1, rates(vat(10, true), vat(25, true))).for_each(drop));
+        let found = stored(&bench, &held);
+        assert_eq!(percentages(&found)[2].0, 25);
+        assert_eq!(
+            (found.as_quote().nightly, found.balance()),
+            (before.as_quote().nightly, before.balance())
+        );
+    }
+    assert!(rounded > 0);
 }
 
 #[test]

@@ -148,9 +148,13 @@ fn retax_part(reservation: &mut Reservation, index: usize, hotel: &Hotel, postin
     let hotel = for_total(hotel, &booked, is_external);
     let is_due = |night: &Date| *night >= posting.today && is_outdated(&booked, &posted, *night, &hotel);
     let (outdated, fixed): (Vec<Date>, Vec<Date>) = booked.stay.nights().partition(is_due);
-    if outdated.is_empty() {
-        return;
-    }
+    let Some(&last) = outdated.last() else { return };
+    // A line that rounds a tax has the date of the check-out. It is posted again with these nights, so it counts as theirs.
+    posted
+        .lines
+        .iter_mut()
+        .filter(|line| line.date == booked.stay.check_out())
+        .for_each(|line| line.date = last);
     // Another system has told the guest the total.
     let total =
         (is_external || hotel.absorbs_tax_changes).then(|| gross(&posted, |date| !fixed.contains(&date)));
