@@ -12,7 +12,7 @@ const IBAN = "DE89370400440532013000";
 // The first bookings with a balance.
 async function debtors({ server, large }) {
   const found = [];
-  for (let cursor = ""; found.length < LINES; ) {
+  for (let cursor = ""; found.length < LINES;) {
     const page = await server.api("GET", `${large.property}/reservations?limit=100${cursor}`);
     found.push(...page.items.filter(({ balance }) => balance.amount > 0));
     assert(page.next_cursor || found.length >= LINES, "too few bookings have a balance");
