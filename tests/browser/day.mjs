@@ -104,7 +104,7 @@ export async function day() {
   await rico.page.waitForURL(desk);
   assert.deepEqual(await rico.page.locator("nav[aria-label='Front desk'] a").allTextContents(),
     ["Today", "Tape chart", "New booking", "Bookings", "Housekeeping", "Breakfast list", "Guests", "Guest register", "Blocks", "Enquiries",
-      "Open options", "Channels", "Cash book", "Invoices", "Sales", "Companies", "Unpaid deposits"]);
+      "Open options", "Channels", "Cash book", "Invoices", "Sales", "Companies", "Unpaid deposits", "Bank statement"]);
   await rico.page.goto(`${desk}/sales`);
   await check(rico.page, "sales");
   await rico.page.goto(`${desk}/rates`);
