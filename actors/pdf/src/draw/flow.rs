@@ -10,6 +10,9 @@ use super::script::{self, Directions};
 use super::standard;
 use super::style::{Font, Ink};
 
+/// Room for the further words of a run, so that it seldom has to grow.
+const RUN_BYTES: usize = 64;
+
 /// The style of a piece of text.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(super) struct Look {
@@ -212,7 +215,8 @@ impl Flow {
             last.width += gap + width;
         } else if mine {
             let x = line.width;
-            let text = format!("{space}{word}");
+            let mut text = String::with_capacity(RUN_BYTES);
+            text.extend([space, word]);
             line.runs.push(Run { x, width: gap + width, text, ..run.clone() });
         } else {
             if let Some(last) = line.runs.last_mut() {

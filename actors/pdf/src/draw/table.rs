@@ -146,7 +146,8 @@ fn widths(table: &Table, facts: bool, count: usize, room: f32) -> Vec<f32> {
             let natural = whole.iter().map(|line| line.width).fold(0.0, f32::max);
             most[column] = most[column].max(natural);
             // A single word may claim at most a quarter of the room.
-            let word = if natural <= room / 4.0 {
+            let claim_max = natural.min(room / count as f32);
+            let word = if natural <= room / 4.0 || claim_max <= least[column] {
                 natural
             } else {
                 let words = flow::lines(cell, look, room / 4.0);

@@ -63,15 +63,16 @@ pub(crate) fn read(view: &View<'_>, hotel: &Hotel, locale: Locale) -> EmergencyL
             phones.extend(number.clone());
             stay_row(locale, stay, number.as_deref(), card_charge(&mut reader, stay, hotel, now))
         };
-        let stays: Vec<_> = stays.iter().map(row).collect();
-        json!({"title": title, "stays": stays})
+        // `json!` would copy the rows.
+        Value::from_iter([("title", title.into()), ("stays", stays.iter().map(row).collect::<Value>())])
     });
-    let rooms: Vec<_> = rooms.iter().map(|status| room_row(locale, hotel, status, business_date)).collect();
-    let data = json!({
+    let mut data = json!({
         "language": locale.tag(), "hotel": {"name": hotel.name}, "last_arrival": last_arrival.to_string(),
-        "lists": lists, "rooms": rooms, "time_zone": hotel.time_zone,
+        "time_zone": hotel.time_zone,
         "issued_at": jiff::Timestamp::from_second(now.seconds()).unwrap_or_default().to_string(),
     });
+    data["lists"] = lists.into();
+    data["rooms"] = rooms.iter().map(|status| room_row(locale, hotel, status, business_date)).collect();
     let file_name = format!("emergency-list-{today}-{:02}{:02}.pdf", local.hour(), local.minute());
     EmergencyList { file_name, data_json: data.to_string(), phones, hotel: hotel.id }
 }
