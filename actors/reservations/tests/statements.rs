@@ -63,7 +63,7 @@ fn statuses(bench: &ReservationBench, lines: &[BankLine]) -> Vec<MatchStatus> {
 
 fn command(found: &BankMatch) -> RecordTransfer {
     let shares = found.suggestions.iter().map(|one| one.share.clone()).collect();
-    RecordTransfer { hotel: hotel().id, fingerprint: found.fingerprint.clone(), reference: None, shares }
+    RecordTransfer { hotel: hotel().id, mark: found.mark.clone(), reference: None, shares }
 }
 
 /// Records the suggestions for the last line.
@@ -202,10 +202,10 @@ fn a_returned_transfer_is_taken_back_and_stays_so() {
     let lines = [credit.clone(), debit, line(15, DEPOSIT, "Ada Müller", &number(&ada))];
     assert_eq!(statuses(&bench, &lines), [Undone, Undone, Certain]);
     let returned = matches(&bench, &lines).remove(0);
-    assert!(returned.lacks_fingerprint);
+    assert!(returned.has_new_return);
     bench.call(&clerk(), command(&returned)).unwrap();
     assert_eq!(statuses(&bench, &lines[..1]), [Undone], "an older statement");
-    assert!(!matches(&bench, &lines)[0].lacks_fingerprint);
+    assert!(!matches(&bench, &lines)[0].has_new_return);
 
     accept(&bench, std::slice::from_ref(&credit));
     let found = matches(&bench, &lines[..2]);
@@ -219,6 +219,90 @@ fn a_returned_transfer_is_taken_back_and_stays_so() {
 
     accept(&bench, &lines[..1]);
     assert_eq!(statuses(&bench, &lines), [Recorded, Returned, Recorded]);
+}
+
+/// Notes the returns, and records the certain matches, as an upload does.
+fn upload(bench: &ReservationBench, lines: &[BankLine]) -> Vec<MatchStatus> {
+    let is_due = |found: &BankMatch| found.status == Certain || found.has_new_return;
+    while let Some(found) = matches(bench, lines).into_iter().find(is_due) {
+        bench.sent::<Payments>();
+        bench.call(&clerk(), command(&found)).unwrap();
+        succeed_all(bench);
+    }
+    statuses(bench, lines)
+}
+
+/// Voids the payments that the last line returns.
+fn take_back(bench: &ReservationBench, lines: &[BankLine]) {
+    let found = matches(bench, lines).pop().unwrap();
+    assert_eq!(found.status, Returned);
+    for transfer in found.transfers {
+        let TransferRecord::Payment { reservation, payment } = transfer.record else { panic!() };
+        let booking = read(bench, &clerk(), reservation).unwrap();
+        bench.call(&payments(), voided(&booking, payment, None)).unwrap();
+    }
+}
+
+#[test]
+fn one_return_takes_back_one_of_two_transfers() {
+    for (second_day, is_recorded_first) in [(3, false), (4, false), (3, true), (4, true)] {
+        let (bench, [ada]) = inn(["Ada Müller"]);
+        let credit = |day| line(day, DEPOSIT, "Ada Müller", &number(&ada));
+        let debit = |day| BankLine { is_return: true, amount: -DEPOSIT, ..credit(day) };
+        let lines = [credit(3), credit(second_day), debit(5)];
+        if is_recorded_first {
+            accept(&bench, &lines[..1]);
+            accept(&bench, &lines[..2]);
+            take_back(&bench, &lines);
+        }
+        assert_eq!(upload(&bench, &lines)[2], Undone, "{second_day} {is_recorded_first}");
+        assert_eq!(now(&bench, &ada).paid(), DEPOSIT);
+
+        // The other one comes back on a later statement.
+        take_back(&bench, &[debit(6)]);
+        assert_eq!(upload(&bench, &[debit(5), debit(6)]), [Undone; 2]);
+        assert_eq!((upload(&bench, &lines), now(&bench, &ada).paid()), (vec![Undone; 3], 0));
+    }
+}
+
+#[test]
+fn a_return_takes_back_all_shares_of_the_line_s_latest_recording() {
+    let (bench, [ada, bo, cy]) = inn(["Ada Müller", "Bo Larsen", "Cy Young"]);
+    let credit = line(3, TOTAL, "Choir", &number(&cy));
+    let debit = [line(5, -TOTAL, "Choir", &number(&cy))];
+    accept(&bench, std::slice::from_ref(&credit));
+    take_back(&bench, &debit);
+    accept(&bench, &[BankLine { correction: Some(format!("{} {}", number(&ada), number(&bo))), ..credit }]);
+    take_back(&bench, &debit);
+    assert_eq!(upload(&bench, &debit), [Undone]);
+    assert_eq!([&ada, &bo, &cy].map(|one| now(&bench, one).paid()), [0; 3]);
+}
+
+#[test]
+fn a_line_that_two_colleagues_assign_differently_is_recorded_once() {
+    let (bench, bookings) = inn(["Ada Müller", "Bo Larsen"]);
+    let assigned = |at: usize| {
+        let correction = Some(number(&bookings[at]));
+        command(&matches(&bench, &[BankLine { correction, ..line(3, DEPOSIT, "Gran", "Holiday") }])[0])
+    };
+    let early = assigned(1);
+    bench.sent::<Payments>();
+    bench.call(&clerk(), assigned(0)).unwrap();
+    let while_open = assigned(1);
+    assert_eq!(bench.call(&clerk(), while_open.clone()), Err(Refusal::Changed));
+    succeed(&bench);
+    for late in [early, while_open] {
+        assert_eq!(bench.call(&clerk(), late), Err(Refusal::Changed));
+    }
+}
+
+#[test]
+fn a_payer_s_equal_transfer_for_another_booking_is_not_hidden() {
+    let (bench, bookings) = inn(["Ada Müller", "Bo Larsen"]);
+    let [first, second] = bookings.map(|one| line(3, DEPOSIT, "Travel agency", &number(&one)));
+    accept(&bench, std::slice::from_ref(&first));
+    assert_eq!(statuses(&bench, std::slice::from_ref(&second)), [PossibleDuplicate]);
+    assert_eq!(statuses(&bench, &[second, first]), [Certain, Recorded]);
 }
 
 #[test]

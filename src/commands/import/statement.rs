@@ -77,7 +77,8 @@ pub async fn run(arguments: Arguments) -> anyhow::Result<()> {
     let Outcome { currency, recorded_count, statement_lines: lines } = serde_json::from_value(result)?;
     let digits = spreadsheets::minor_digits(currency.parse()?);
     let is_open = |line: &&Line| {
-        line.match_status != "recorded" && (line.net_amount > 0 || line.match_status != "unmatched")
+        !["recorded", "undone"].contains(&line.match_status.as_str())
+            && (line.net_amount > 0 || line.match_status != "unmatched")
     };
     let row = |line: &Line| {
         let shares = if line.transfers.is_empty() { &line.suggestions } else { &line.transfers };

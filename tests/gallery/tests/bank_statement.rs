@@ -64,6 +64,10 @@ async fn a_statement_is_uploaded_decided_and_put_right() {
     let again = send(&mut staff, &path, &page, &accept).await;
     assert_eq!(paid().await, 2_000, "a double click");
 
+    let recorded = [("file", file.as_str()), ("line", "2"), ("reference", "ZZZZ-2222")];
+    let refused = send(&mut staff, &path, &page, &recorded).await;
+    assert!(refused.has("Line 2 was not assigned.") && !refused.has("ZZZZ-2222"), "{}", refused.body);
+
     let undone = send(&mut staff, &path, &page, &[("file", &file), ("undo", button(&again, "undo"))]).await;
     assert!(undone.has("The payment was voided"), "{}", undone.body);
     let assigned =

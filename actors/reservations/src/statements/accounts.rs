@@ -44,6 +44,8 @@ pub(super) struct Account {
     /// The oldest bookings that a portal has not paid out.
     pub unsettled: Vec<BookingItem>,
     pub transfers: Vec<Transfer>,
+    /// It is not among the transfers yet.
+    pub open_payment: Option<TransferRecord>,
     /// The company that pays for a booking.
     pub paid_by: Option<Debtor>,
 }
@@ -159,6 +161,7 @@ impl<'a> AccountReader<'a> {
             invoices: items.iter().filter(|item| item.open() > 0).filter_map(invoice).collect(),
             unsettled: unsettled.map(|(_, (item, ..))| item).collect(),
             transfers: rows.filter_map(|((.., number), ())| transfers::of_entry(&entry(number)?)).collect(),
+            open_payment: None,
             paid_by: None,
         }
     }
@@ -194,6 +197,10 @@ fn of_booking(reservation: &Reservation, mut words: BTreeSet<String>) -> Account
         invoices: invoices.collect(),
         unsettled: Vec::new(),
         transfers: transfers::of_booking(reservation).collect(),
+        open_payment: reservation
+            .dues
+            .open_payment
+            .map(|payment| TransferRecord::Payment { reservation: reservation.id, payment }),
         paid_by: reservation.billing.company.filter(|_| reservation.company_total() > 0).map(Debtor::Company),
     }
 }

@@ -1,6 +1,6 @@
 //! The fingerprints of the lines that were recorded.
 
-use contracts::reservations::{BankLine, LineFingerprint, TransferRecord};
+use contracts::reservations::{BankLine, LineFingerprint, LineMark, TransferRecord};
 use domain::{Date, HotelId};
 use group::Tree;
 use serde::{Deserialize, Serialize};
@@ -18,7 +18,9 @@ group::trees!(
 /// See [`RECORDED_LINES`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct RecordedLine {
-    pub fingerprint: LineFingerprint,
+    /// The last part of its key.
+    pub number: u32,
+    pub mark: LineMark,
     /// Empty if the bank had returned the transfer before it was recorded.
     pub records: Vec<TransferRecord>,
 }

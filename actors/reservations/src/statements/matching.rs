@@ -40,13 +40,14 @@ fn match_lines(view: &View<'_>, request: &MatchBankLines) -> Result<Vec<BankMatc
         guess: lookup.guess(line, clues),
     };
     let subjects: Vec<_> = lines.iter().zip(&clues).map(subject).collect();
+    let mut payments = Payments::new(&accounts, &fingerprints);
     let unmatched = |one: &Subject<'_>| BankMatch {
         status: MatchStatus::Unmatched,
         reason: None,
         suggestions: Vec::new(),
         transfers: Vec::new(),
-        fingerprint: one.fingerprint.clone(),
-        lacks_fingerprint: false,
+        mark: payments.mark(&one.fingerprint, None),
+        has_new_return: false,
     };
     let mut matches: Vec<_> = subjects.iter().map(unmatched).collect();
     let mut order: Vec<usize> = (0..lines.len()).collect();
@@ -56,33 +57,42 @@ fn match_lines(view: &View<'_>, request: &MatchBankLines) -> Result<Vec<BankMatc
     debits.retain(|at| lines[*at].amount < 0 && subjects[*at].is_returning());
 
     // Returns whether the line is still open.
-    let mut settle = |at: usize, found: Option<(MatchStatus, Vec<RecordedTransfer>)>| {
-        found.map(|found| (matches[at].status, matches[at].transfers) = found).is_none()
+    let mut settle = |at: usize, found: Option<Vec<RecordedTransfer>>| {
+        found
+            .map(|found| (matches[at].status, matches[at].transfers) = (MatchStatus::Recorded, found))
+            .is_none()
     };
-    let recorded = |transfers| (MatchStatus::Recorded, transfers);
-    let mut payments = Payments::new(&accounts, &fingerprints);
-    for likeness in [Likeness::Equal, Likeness::SameDebtor, Likeness::Alike] {
-        credits.retain(|&at| settle(at, payments.take_recorded(&subjects[at], likeness).map(recorded)));
+    for likeness in Likeness::ALL {
+        credits.retain(|&at| settle(at, payments.take_recorded(&subjects[at], likeness)));
     }
-    credits.retain(|&at| settle(at, payments.take_entered(&subjects[at]).map(recorded)));
+    credits.retain(|&at| settle(at, payments.take_entered(&subjects[at])));
     let mut returned = Payments::new(&accounts, &fingerprints);
-    debits.retain(|&at| settle(at, returned.take_returned(&subjects[at])));
+    debits.retain(|&at| {
+        let Some((status, transfers, mark)) = returned.take_returned(&subjects[at]) else { return true };
+        let found = &mut matches[at];
+        (found.status, found.transfers) = (status, transfers);
+        if let Some(mark) = mark {
+            (found.mark, found.has_new_return) = (mark, true);
+        }
+        false
+    });
 
     let mut certain = Certain::default();
     for at in credits {
         let (subject, line) = (&subjects[at], &lines[at]);
-        let undone = payments.take_undone(subject);
+        let (earlier, undone) = payments.take_undone(subject).unzip();
+        matches[at].mark = payments.mark(&subject.fingerprint, earlier);
         let guess = subject.guess.as_ref();
         let (mut shares, is_sure) =
             guess.map_or_default(|guess| shares::divide(&reader, &accounts, (line, &clues[at], guess)));
         let is_exact = !shares.is_empty() && shares.iter().all(|(_, one)| one.share.amount == one.open);
         let doubtful = payments.doubtful(subject, is_exact);
         // It came and went before anybody recorded it. One that was voided has its own debit.
-        let is_unrecorded = undone.as_ref().is_none_or(Vec::is_empty) && doubtful.is_empty();
+        let is_unrecorded = undone.is_none() && doubtful.is_empty();
         let debit = debits.iter().position(|debit| is_unrecorded && reverses(&subjects[*debit], subject));
         if let Some(debit) = debit.map(|nth| debits.remove(nth)) {
             (matches[at].status, matches[debit].status) = (MatchStatus::Undone, MatchStatus::Undone);
-            matches[at].lacks_fingerprint = undone.is_none();
+            (matches[at].mark.returned_on, matches[at].has_new_return) = (Some(lines[debit].date), true);
             continue;
         }
         // After a void, staff names the right debtor, and confirms it with a click.

@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::reservations::{
-    BankLine, Debtor, LineFingerprint, MatchReason, MatchStatus, RecordedTransfer, TransferRecord,
+    BankLine, Debtor, LineFingerprint, LineMark, MatchReason, MatchStatus, RecordedTransfer, TransferRecord,
 };
 use domain::Date;
 
@@ -52,30 +52,56 @@ pub(super) enum Likeness {
     Alike,
 }
 
+impl Likeness {
+    pub const ALL: [Self; 3] = [Self::Equal, Self::SameDebtor, Self::Alike];
+}
+
+/// The payments that a debit returns, with the mark of their line if that has yet to get the return.
+pub(super) type Return = (MatchStatus, Vec<RecordedTransfer>, Option<LineMark>);
+
 /// The fingerprints and the transfers that no line has taken.
 pub(super) struct Payments<'a> {
     accounts: &'a [Account],
     places: BTreeMap<(Debtor, u128), Place>,
     fingerprints: BTreeMap<(i64, Date), Vec<&'a RecordedLine>>,
+    /// The number of stored marks of each fingerprint.
+    counts: BTreeMap<&'a LineFingerprint, u32>,
     imported: BTreeSet<Place>,
     free: BTreeSet<(i64, Date, Place)>,
 }
 
 impl<'a> Payments<'a> {
     pub fn new(accounts: &'a [Account], fingerprints: &'a [RecordedLine]) -> Self {
-        let (places, imported, free) = Default::default();
-        let mut all = Self { accounts, places, fingerprints: BTreeMap::new(), imported, free };
+        let (places, counts, imported, free) = Default::default();
+        let mut all = Self { accounts, places, fingerprints: BTreeMap::new(), counts, imported, free };
         for (at, account) in accounts.iter().enumerate() {
             for (nth, one) in account.transfers.iter().enumerate() {
                 all.places.insert(key(one.record), (at, nth));
                 all.free.insert((one.amount, one.date, (at, nth)));
             }
         }
+        let open: BTreeSet<_> = accounts.iter().filter_map(|account| account.open_payment.map(key)).collect();
         for one in fingerprints {
-            all.fingerprints.entry((one.fingerprint.amount, one.fingerprint.date)).or_default().push(one);
+            let LineMark { fingerprint, replaces, .. } = &one.mark;
+            let of_day = all.fingerprints.entry((fingerprint.amount, fingerprint.date)).or_default();
+            of_day.retain(|earlier| Some(earlier.number) != *replaces);
+            of_day.push(one);
+            // No line can take a mark with an open payment. Left uncounted, it makes the recording of an equal line fail.
+            let is_open = one.records.iter().any(|record| open.contains(&key(*record)));
+            *all.counts.entry(fingerprint).or_default() += u32::from(!is_open);
             all.imported.extend(one.records.iter().filter_map(|record| all.places.get(&key(*record))));
         }
         all
+    }
+
+    /// The mark that a credit would get now.
+    pub fn mark(&self, fingerprint: &LineFingerprint, earlier: Option<&RecordedLine>) -> LineMark {
+        LineMark {
+            fingerprint: fingerprint.clone(),
+            equal_marks: self.counts.get(fingerprint).copied().unwrap_or(0),
+            replaces: earlier.map(|earlier| earlier.number),
+            returned_on: None,
+        }
     }
 
     /// The payments of a credit that was recorded, if all are valid.
@@ -84,20 +110,21 @@ impl<'a> Payments<'a> {
         subject: &Subject<'_>,
         likeness: Likeness,
     ) -> Option<Vec<RecordedTransfer>> {
-        self.take_line(subject, likeness, |all, recorded| {
-            let valid = all.of_line(recorded).filter(|(_, one)| !one.is_void);
+        let recorded = self.find_line(subject, likeness, |recorded| {
+            let valid = self.of_line(recorded).filter(|(_, one)| !one.is_void);
             !recorded.records.is_empty() && valid.count() == recorded.records.len()
-        })
+        })?;
+        Some(self.take_line(recorded))
     }
 
-    /// The payments of a credit that was recorded and voided, or none if the bank has returned it first.
-    pub fn take_undone(&mut self, subject: &Subject<'_>) -> Option<Vec<RecordedTransfer>> {
-        let is_undone = |all: &Self, recorded: &RecordedLine| {
-            all.of_line(recorded).filter(|(_, one)| one.is_void).count() == recorded.records.len()
-        };
-        [Likeness::Equal, Likeness::Alike]
-            .into_iter()
-            .find_map(|likeness| self.take_line(subject, likeness, is_undone))
+    /// A credit that was recorded and voided, with its payments. It has none if the bank has returned it first.
+    pub fn take_undone(
+        &mut self,
+        subject: &Subject<'_>,
+    ) -> Option<(&'a RecordedLine, Vec<RecordedTransfer>)> {
+        let find = |likeness| self.find_line(subject, likeness, |recorded| self.is_undone(recorded));
+        let recorded = Likeness::ALL.into_iter().find_map(find)?;
+        Some((recorded, self.take_line(recorded)))
     }
 
     /// The transfer that staff has entered for the credit's own booking, amount and date.
@@ -117,27 +144,59 @@ impl<'a> Payments<'a> {
         Some(vec![self.take(place)])
     }
 
-    /// The payment that a debit returns.
-    pub fn take_returned(&mut self, subject: &Subject<'_>) -> Option<(MatchStatus, Vec<RecordedTransfer>)> {
+    /// Void payments go first, because the payer may have paid again since.
+    pub fn take_returned(&mut self, subject: &Subject<'_>) -> Option<Return> {
         let BankLine { amount, date, .. } = *subject.line;
         let days = (date.plus_days(-LATE_DAYS), date);
-        let alike = self
-            .lines_in(-amount, days)
-            .filter(|recorded| are_alike(&recorded.fingerprint, &subject.fingerprint));
-        let of_payer: BTreeSet<Place> =
-            alike.flat_map(|recorded| self.of_line(recorded)).map(|(at, _)| at).collect();
-        let fits = |(at, one): &(Place, &Transfer)| {
-            one.is_by_bank && !one.is_refunded && (subject.related().contains(&at.0) || of_payer.contains(at))
+        let fits = |recorded: &&RecordedLine| {
+            (are_alike(&recorded.mark.fingerprint, &subject.fingerprint)
+                || self.is_of_debtor(recorded, subject))
+                && recorded.mark.returned_on.is_none_or(|day| day == date)
+                && self.of_line(recorded).filter(|(_, one)| !one.is_refunded).count()
+                    == recorded.records.len()
         };
-        let mut fitting: Vec<_> = self.of_anybody(-amount, days).filter(fits).collect();
-        // A transfer that staff has voided and recorded again is not taken back.
-        let valid: Vec<_> =
-            fitting.iter().filter(|(_, one)| !one.is_void).map(|(at, one)| (at.0, one.date)).collect();
-        fitting.retain(|(at, one)| !one.is_void || !valid.contains(&(at.0, one.date)));
-        // The payer may have paid again since the first transfer was taken back.
-        let &(place, transfer) = fitting.iter().find(|(_, one)| one.is_void).or(fitting.first())?;
+        let rank =
+            |recorded: &&RecordedLine| (recorded.mark.returned_on.is_none(), !self.is_undone(recorded));
+        let line = self.lines_in(-amount, days).filter(fits).min_by_key(rank);
+        let entered = self.entered_and_returned(subject, days);
+        if let Some(line) = line.filter(|line| self.is_undone(line)) {
+            let mark = LineMark { returned_on: Some(date), ..self.mark(&line.mark.fingerprint, Some(line)) };
+            return Some((
+                MatchStatus::Undone,
+                self.take_line(line),
+                line.mark.returned_on.is_none().then_some(mark),
+            ));
+        }
+        if let Some(line) = line.filter(|_| entered.is_none_or(|(_, one)| !one.is_void)) {
+            // An undo may have been interrupted between two shares.
+            let is_void: Vec<_> = self.of_line(line).map(|(_, one)| one.is_void).collect();
+            let valid = self.take_line(line).into_iter().zip(is_void).filter(|(_, is_void)| !is_void);
+            return Some((MatchStatus::Returned, valid.map(|(one, _)| one).collect(), None));
+        }
+        let (place, transfer) = entered?;
         let status = if transfer.is_void { MatchStatus::Undone } else { MatchStatus::Returned };
-        Some((status, vec![self.take(place)]))
+        Some((status, vec![self.take(place)], None))
+    }
+
+    /// The payment entered by hand that a debit can return.
+    fn entered_and_returned(
+        &self,
+        subject: &Subject<'_>,
+        days: (Date, Date),
+    ) -> Option<(Place, &'a Transfer)> {
+        let fits = |(at, one): &(Place, &Transfer)| {
+            one.is_by_bank && !one.is_refunded && subject.related().contains(&at.0)
+        };
+        let fitting: Vec<_> = self.of_anybody(-subject.line.amount, days).filter(fits).collect();
+        // A transfer that staff has voided and recorded again is not taken back.
+        let is_replaced = |(at, one): &(Place, &Transfer)| {
+            one.is_void
+                && fitting
+                    .iter()
+                    .any(|(own, other)| (own.0, other.date, other.is_void) == (at.0, one.date, false))
+        };
+        let entered = fitting.iter().filter(|one| !self.imported.contains(&one.0) && !is_replaced(one));
+        entered.min_by_key(|(_, one)| !one.is_void).copied()
     }
 
     /// The valid payments that may be the money of a credit, or a part of it. `is_exact`: it equals a debt.
@@ -154,7 +213,8 @@ impl<'a> Payments<'a> {
         }
         // Another format can have the value date, and another text.
         let is_same = |recorded: &&RecordedLine| {
-            recorded.fingerprint.date == date || are_alike(&recorded.fingerprint, &subject.fingerprint)
+            let own = &recorded.mark.fingerprint;
+            own.date == date || are_alike(own, &subject.fingerprint)
         };
         let fingerprints = self.lines_in(amount, (earliest, date.plus_days(EARLY_DAYS))).filter(is_same);
         places.extend(
@@ -171,30 +231,43 @@ impl<'a> Payments<'a> {
         valid.take(SHOWN_MAX).map(|place| self.shown(place)).collect()
     }
 
-    fn take_line(
-        &mut self,
+    fn find_line(
+        &self,
         subject: &Subject<'_>,
         likeness: Likeness,
-        is_wanted: impl Fn(&Self, &RecordedLine) -> bool,
-    ) -> Option<Vec<RecordedTransfer>> {
-        let fits = |recorded: &RecordedLine| match likeness {
-            Likeness::Equal => recorded.fingerprint == subject.fingerprint,
-            Likeness::SameDebtor => {
-                self.of_line(recorded).any(|((at, _), _)| subject.related().contains(&at))
+        is_wanted: impl Fn(&RecordedLine) -> bool,
+    ) -> Option<&'a RecordedLine> {
+        let names_debtor = subject.guess.as_ref().is_some_and(|guess| guess.is_sure);
+        let fits = |recorded: &RecordedLine| {
+            let own = &recorded.mark.fingerprint;
+            // One payer can send the same amount for two bookings.
+            let is_for_another =
+                names_debtor && own.text != subject.fingerprint.text && !recorded.records.is_empty();
+            match likeness {
+                Likeness::Equal => *own == subject.fingerprint,
+                Likeness::SameDebtor => self.is_of_debtor(recorded, subject),
+                Likeness::Alike => are_alike(own, &subject.fingerprint) && !is_for_another,
             }
-            Likeness::Alike => are_alike(&recorded.fingerprint, &subject.fingerprint),
         };
-        let day = (subject.line.amount, subject.line.date);
-        let nth = self
-            .fingerprints
-            .get(&day)?
-            .iter()
-            .position(|recorded| fits(recorded) && is_wanted(self, recorded))?;
-        let recorded = self.fingerprints.get_mut(&day)?.remove(nth);
+        let BankLine { amount, date, .. } = *subject.line;
+        self.lines_in(amount, (date, date)).find(|recorded| fits(recorded) && is_wanted(recorded))
+    }
+
+    fn is_of_debtor(&self, recorded: &RecordedLine, subject: &Subject<'_>) -> bool {
+        self.of_line(recorded).any(|((at, _), _)| subject.related().contains(&at))
+    }
+
+    fn is_undone(&self, recorded: &RecordedLine) -> bool {
+        self.of_line(recorded).filter(|(_, one)| one.is_void).count() == recorded.records.len()
+    }
+
+    fn take_line(&mut self, recorded: &RecordedLine) -> Vec<RecordedTransfer> {
+        let LineFingerprint { amount, date, .. } = recorded.mark.fingerprint;
+        self.fingerprints.entry((amount, date)).or_default().retain(|one| one.number != recorded.number);
         let places: Vec<_> = self.of_line(recorded).map(|(place, _)| place).collect();
         // Only the fingerprint's record names a settlement.
         let taken = places.into_iter().zip(&recorded.records);
-        Some(taken.map(|(place, record)| RecordedTransfer { record: *record, ..self.take(place) }).collect())
+        taken.map(|(place, record)| RecordedTransfer { record: *record, ..self.take(place) }).collect()
     }
 
     fn lines_in(&self, amount: i64, (from, to): (Date, Date)) -> impl Iterator<Item = &'a RecordedLine> {

@@ -2,10 +2,11 @@
 
 use contracts::payments::{self, BankMode, HotelMethod};
 use contracts::reservations::{
-    CompanyRefusal, Debtor, PaymentOpening, Payout, RecordCompanyPayment, RecordPayment, RecordTransfer,
-    Refusal, SettleBookings, TRANSFER_SHARES_MAX, TransferRecord, TransferShare,
+    CompanyRefusal, Debtor, LineFingerprint, LineMark, PaymentOpening, Payout, RecordCompanyPayment,
+    RecordPayment, RecordTransfer, Refusal, SettleBookings, TRANSFER_SHARES_MAX, TransferRecord,
+    TransferShare,
 };
-use domain::{Money, PaymentId, ReservationId};
+use domain::{HotelId, Money, PaymentId, ReservationId};
 
 use super::fingerprints::{RECORDED_LINES, RecordedLine};
 use super::transfers::{self, COMPANY_TRANSFERS};
@@ -21,13 +22,13 @@ use crate::{Turn, frame};
 /// A refusal discards the writes of earlier shares.
 #[group::handler]
 fn record(turn: &mut Turn<'_>, request: RecordTransfer) -> Result<Vec<(ReservationId, PaymentId)>, Refusal> {
-    let RecordTransfer { hotel, fingerprint, reference, shares } = request;
-    let date = fingerprint.date;
+    let RecordTransfer { hotel, mark, reference, shares } = request;
+    let date = mark.fingerprint.date;
     let settings = frame::hotel(turn, hotel)?;
     if !is_value_date(date, zone::date_at(turn, &settings.time_zone, clock::now(turn, hotel))) {
         return Err(CompanyRefusal::ValueDate { years_max: VALUE_DATE_YEARS_MAX.into() }.into());
     }
-    if shares.len() > TRANSFER_SHARES_MAX || fingerprint.payer.len() > TRANSFER_SHARES_MAX {
+    if shares.len() > TRANSFER_SHARES_MAX || mark.fingerprint.payer.len() > TRANSFER_SHARES_MAX {
         return Err(CompanyRefusal::TooManyAllocations { max: TRANSFER_SHARES_MAX as u32 }.into());
     }
     let (method, value_date) = (HotelMethod::BankTransfer, Some(date));
@@ -92,12 +93,30 @@ fn record(turn: &mut Turn<'_>, request: RecordTransfer) -> Result<Vec<(Reservati
             }
         }
     }
-    let equal = turn.scan(&RECORDED_LINES, &(hotel, fingerprint.amount, date), usize::MAX);
-    let (key, recorded) =
-        ((hotel, fingerprint.amount, date, equal.len() as u32), RecordedLine { fingerprint, records });
-    // Only the fingerprint of a returned transfer can be repeated.
-    if equal.iter().all(|(_, known)| *known != recorded) {
-        turn.put(&RECORDED_LINES, &key, &recorded);
-    }
+    store_mark(turn, hotel, mark, records)?;
     Ok(opened)
+}
+
+/// Two colleagues can assign one line to different debtors, so only the marks show that it is recorded already.
+fn store_mark(
+    turn: &mut Turn<'_>,
+    hotel: HotelId,
+    mark: LineMark,
+    mut records: Vec<TransferRecord>,
+) -> Result<(), Refusal> {
+    let LineFingerprint { amount, date, .. } = mark.fingerprint;
+    let rows = turn.scan(&RECORDED_LINES, &(hotel, amount, date), usize::MAX);
+    let known = || rows.iter().map(|(_, known)| known);
+    let equal = known().filter(|known| known.mark.fingerprint == mark.fingerprint);
+    if equal.count() != mark.equal_marks as usize
+        || known().any(|known| mark.replaces.is_some() && known.mark.replaces == mark.replaces)
+    {
+        return Err(Refusal::Changed);
+    }
+    if let Some(voided) = known().find(|known| records.is_empty() && Some(known.number) == mark.replaces) {
+        records.clone_from(&voided.records);
+    }
+    let number = rows.len() as u32;
+    turn.put(&RECORDED_LINES, &(hotel, amount, date, number), &RecordedLine { number, mark, records });
+    Ok(())
 }

@@ -88,7 +88,7 @@ pub async fn reconcile(
         for (at, one) in result.lines.iter().enumerate().filter(|(at, _)| !refusals.contains_key(at)) {
             let is_accepted = !one.found.suggestions.is_empty() && decisions.accept.remove(&one.id());
             let is_undone = one.can_be_undone() && decisions.undo.remove(&one.id());
-            let is_automatic = one.found.status == MatchStatus::Certain || one.found.lacks_fingerprint;
+            let is_automatic = one.found.status == MatchStatus::Certain || one.found.has_new_return;
             due.extend((is_accepted || is_undone || is_automatic).then_some(at));
         }
         if due.is_empty() || decisions.is_dry_run || round == ROUNDS_MAX {
@@ -107,7 +107,7 @@ pub async fn reconcile(
         for (at, outcome) in outcomes.buffered(LINES_AT_ONCE).collect::<Vec<_>>().await {
             match outcome {
                 Ok(()) if matched[at].can_be_undone() => result.undone += 1,
-                Ok(()) => result.recorded += u32::from(!matched[at].found.lacks_fingerprint),
+                Ok(()) => result.recorded += u32::from(!matched[at].found.has_new_return),
                 // The next round shows who was quicker.
                 Err(PaymentError::Reservations(Failure::Refused(Refusal::Changed))) => {}
                 Err(PaymentError::Reservations(Failure::Refused(why))) => {
@@ -132,7 +132,7 @@ async fn record(client: &Client, call: &Call, hotel: HotelId, one: &MatchedLine)
     let has_company = shares.iter().any(|share| matches!(share.debtor, Debtor::Company(_)));
     let reference: String = one.line.text.chars().take(PAYMENT_REFERENCE_CHARS_MAX).collect();
     let reference = Some(reference).filter(|text| has_company && domain::text::is_line(text, usize::MAX));
-    let transfer = RecordTransfer { hotel, fingerprint: one.found.fingerprint.clone(), reference, shares };
+    let transfer = RecordTransfer { hotel, mark: one.found.mark.clone(), reference, shares };
     for (reservation, payment) in client.call(call, transfer).await? {
         // The command has succeeded, so a failure to wait is no error.
         let _ = client.call(call, AwaitPaymentApplied { reservation, payment, left: None }).await;

@@ -114,7 +114,7 @@ pub(super) async fn send(mut context: PageContext, parts: Multipart) -> Result<R
         Some(lines) => Ok(lines),
         None => bank_statement::read(file, &desk.hotel, &mut upload).await,
     };
-    let mut lines = match read {
+    let lines = match read {
         Ok(lines) => lines,
         Err(error) => {
             let error = match error.line {
@@ -128,10 +128,6 @@ pub(super) async fn send(mut context: PageContext, parts: Multipart) -> Result<R
             );
         }
     };
-    if let Some(line) = lines.iter_mut().find(|line| Some(line.number) == choice.line) {
-        line.correction = choice.reference;
-    }
-    let carried = serde_json::to_string(&lines).ok();
     let decisions = Decisions {
         is_dry_run: false,
         accept: choice.accept.into_iter().collect(),
@@ -139,11 +135,18 @@ pub(super) async fn send(mut context: PageContext, parts: Multipart) -> Result<R
         undo_reason: text!(locale, "desk-bank-statement"),
     };
     let call = Call { deadline: tokio::time::Instant::now() + TIMEOUT, ..desk.call.clone() };
-    let result = reconcile(context.client(), &call, desk.hotel.id, lines, decisions).await;
-    let result = result.map_err(|error| match error {
-        PaymentError::Reservations(failure) => PageError::from(failure),
-        PaymentError::Payments(failure) => PageError::from(failure),
-    })?;
+    let run = async |lines, decisions| {
+        reconcile(context.client(), &call, desk.hotel.id, lines, decisions).await.map_err(|error| match error
+        {
+            PaymentError::Reservations(failure) => PageError::from(failure),
+            PaymentError::Payments(failure) => PageError::from(failure),
+        })
+    };
+    let mut corrected = lines.clone();
+    if let Some(line) = corrected.iter_mut().find(|line| Some(line.number) == choice.line) {
+        line.correction = choice.reference;
+    }
+    let mut result = run(corrected, decisions).await?;
     let is_assigned = |number: u32| {
         let mut own = result.lines.iter().filter(|one| one.line.number == number);
         own.any(|one| match one.found.status {
@@ -152,6 +155,11 @@ pub(super) async fn send(mut context: PageContext, parts: Multipart) -> Result<R
         })
     };
     let unassigned = choice.line.filter(|number| !is_assigned(*number));
+    if unassigned.is_some() {
+        // Otherwise a later click would record the line with the refused numbers.
+        result = run(lines, Decisions::default()).await?;
+    }
+    let carried = serde_json::to_string(&result.lines.iter().map(|one| &one.line).collect::<Vec<_>>()).ok();
     let mut shown = StatementPage { carried, ..present(locale, &desk, result) };
     if let Some(line) = unassigned {
         (shown.messages, shown.tone) = (vec![text!(locale, "desk-bank-not-assigned", line = line)], "failed");

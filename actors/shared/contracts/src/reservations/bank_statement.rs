@@ -37,7 +37,7 @@ pub struct BankLine {
 }
 
 /// Tells a line from the others of its day. Its hashes have only 16 bits, so that nobody can get a name or a text from them.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct LineFingerprint {
     pub amount: i64,
     pub date: Date,
@@ -45,6 +45,18 @@ pub struct LineFingerprint {
     pub payer: BTreeSet<u16>,
     /// Of the reference, if there is one.
     pub text: Option<u16>,
+}
+
+/// What a [`RecordTransfer`] stores about its credit, and the state that its match has seen.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LineMark {
+    pub fingerprint: LineFingerprint,
+    /// The number of marks with this fingerprint so far.
+    pub equal_marks: u32,
+    /// The credit's earlier mark, whose payments are void, by its number among those of the amount and date.
+    pub replaces: Option<u32>,
+    /// The date of the debit that has returned the credit.
+    pub returned_on: Option<Date>,
 }
 
 /// Finds a match for each line, and changes nothing. Equal lines of a day are counted, so the lines must be those of whole days.
@@ -66,10 +78,11 @@ pub struct BankMatch {
     pub suggestions: Vec<SuggestedShare>,
     /// The payments that the line is, may be, or returns.
     pub transfers: Vec<RecordedTransfer>,
-    pub fingerprint: LineFingerprint,
-    /// Whether the bank has returned it before it was recorded. A [`RecordTransfer`] without shares keeps an older statement, which lacks
-    /// the return, from recording it.
-    pub lacks_fingerprint: bool,
+    /// For a return, that of its credit.
+    pub mark: LineMark,
+    /// Whether the mark has a return that is not stored yet. A [`RecordTransfer`] without shares stores it, so that an older statement
+    /// does not record the credit, and the return takes back no other.
+    pub has_new_return: bool,
 }
 
 /// Sent between nodes: variants are only appended.
@@ -162,16 +175,16 @@ impl TransferRecord {
     }
 }
 
-/// Records all shares of a line with its fingerprint, or nothing. The reply has the payments that were opened for bookings.
+/// Records all shares of a line with its mark, or nothing. The reply has the payments that were opened for bookings.
 ///
-/// Refused as [changed](super::Refusal::Changed) if a debtor has more equal transfers than [`TransferShare::others`]: somebody else has
-/// recorded the line meanwhile.
+/// Refused as [changed](super::Refusal::Changed) if somebody else has recorded the line since its match: see [`TransferShare::others`] and
+/// [`LineMark`].
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, derive_more::Debug)]
 #[request(reply = Vec<(ReservationId, PaymentId)>, at = self.hotel, access = crate::any_of!(BILLING_WRITE))]
 #[debug("RecordTransfer({shares:?})")]
 pub struct RecordTransfer {
     pub hotel: HotelId,
-    pub fingerprint: LineFingerprint,
+    pub mark: LineMark,
     /// Only a company's account keeps it: see [`RecordCompanyPayment::reference`](super::RecordCompanyPayment::reference).
     pub reference: Option<String>,
     /// At most [`TRANSFER_SHARES_MAX`].
