@@ -63,7 +63,7 @@ fn statuses(bench: &ReservationBench, lines: &[BankLine]) -> Vec<MatchStatus> {
 
 fn command(found: &BankMatch) -> RecordTransfer {
     let shares = found.suggestions.iter().map(|one| one.share.clone()).collect();
-    RecordTransfer { hotel: hotel().id, mark: found.mark.clone(), reference: None, shares }
+    RecordTransfer { hotel: hotel().id, note: found.note.clone(), reference: None, shares }
 }
 
 /// Records the suggestions for the last line.

@@ -1,6 +1,6 @@
 //! The fingerprints of the lines that were recorded.
 
-use contracts::reservations::{BankLine, LineFingerprint, LineMark, TransferRecord};
+use contracts::reservations::{BankLine, LineFingerprint, LineNote, TransferRecord};
 use domain::{Date, HotelId};
 use group::Tree;
 use serde::{Deserialize, Serialize};
@@ -20,7 +20,7 @@ group::trees!(
 pub(crate) struct RecordedLine {
     /// The last part of its key.
     pub number: u32,
-    pub mark: LineMark,
+    pub note: LineNote,
     /// Empty if the bank had returned the transfer before it was recorded.
     pub records: Vec<TransferRecord>,
 }

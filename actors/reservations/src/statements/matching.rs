@@ -46,7 +46,7 @@ fn match_lines(view: &View<'_>, request: &MatchBankLines) -> Result<Vec<BankMatc
         reason: None,
         suggestions: Vec::new(),
         transfers: Vec::new(),
-        mark: payments.mark(&one.fingerprint, None),
+        note: payments.note(&one.fingerprint, None),
         has_new_return: false,
     };
     let mut matches: Vec<_> = subjects.iter().map(unmatched).collect();
@@ -68,11 +68,11 @@ fn match_lines(view: &View<'_>, request: &MatchBankLines) -> Result<Vec<BankMatc
     credits.retain(|&at| settle(at, payments.take_entered(&subjects[at])));
     let mut returned = Payments::new(&accounts, &fingerprints);
     debits.retain(|&at| {
-        let Some((status, transfers, mark)) = returned.take_returned(&subjects[at]) else { return true };
+        let Some((status, transfers, note)) = returned.take_returned(&subjects[at]) else { return true };
         let found = &mut matches[at];
         (found.status, found.transfers) = (status, transfers);
-        if let Some(mark) = mark {
-            (found.mark, found.has_new_return) = (mark, true);
+        if let Some(note) = note {
+            (found.note, found.has_new_return) = (note, true);
         }
         false
     });
@@ -81,7 +81,7 @@ fn match_lines(view: &View<'_>, request: &MatchBankLines) -> Result<Vec<BankMatc
     for at in credits {
         let (subject, line) = (&subjects[at], &lines[at]);
         let (earlier, undone) = payments.take_undone(subject).unzip();
-        matches[at].mark = payments.mark(&subject.fingerprint, earlier);
+        matches[at].note = payments.note(&subject.fingerprint, earlier);
         let guess = subject.guess.as_ref();
         let (mut shares, is_sure) =
             guess.map_or_default(|guess| shares::divide(&reader, &accounts, (line, &clues[at], guess)));
@@ -92,7 +92,7 @@ fn match_lines(view: &View<'_>, request: &MatchBankLines) -> Result<Vec<BankMatc
         let debit = debits.iter().position(|debit| is_unrecorded && reverses(&subjects[*debit], subject));
         if let Some(debit) = debit.map(|nth| debits.remove(nth)) {
             (matches[at].status, matches[debit].status) = (MatchStatus::Undone, MatchStatus::Undone);
-            (matches[at].mark.returned_on, matches[at].has_new_return) = (Some(lines[debit].date), true);
+            (matches[at].note.returned_on, matches[at].has_new_return) = (Some(lines[debit].date), true);
             continue;
         }
         // After a void, staff names the right debtor, and confirms it with a click.

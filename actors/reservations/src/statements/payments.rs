@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::reservations::{
-    BankLine, Debtor, LineFingerprint, LineMark, MatchReason, MatchStatus, RecordedTransfer, TransferRecord,
+    BankLine, Debtor, LineFingerprint, LineNote, MatchReason, MatchStatus, RecordedTransfer, TransferRecord,
 };
 use domain::Date;
 
@@ -56,15 +56,15 @@ impl Likeness {
     pub const ALL: [Self; 3] = [Self::Equal, Self::SameDebtor, Self::Alike];
 }
 
-/// The payments that a debit returns, with the mark of their line if that has yet to get the return.
-pub(super) type Return = (MatchStatus, Vec<RecordedTransfer>, Option<LineMark>);
+/// The payments that a debit returns, with the note of their line if that has yet to get the return.
+pub(super) type Return = (MatchStatus, Vec<RecordedTransfer>, Option<LineNote>);
 
 /// The fingerprints and the transfers that no line has taken.
 pub(super) struct Payments<'a> {
     accounts: &'a [Account],
     places: BTreeMap<(Debtor, u128), Place>,
     fingerprints: BTreeMap<(i64, Date), Vec<&'a RecordedLine>>,
-    /// The number of stored marks of each fingerprint.
+    /// The number of stored notes of each fingerprint.
     counts: BTreeMap<&'a LineFingerprint, u32>,
     imported: BTreeSet<Place>,
     free: BTreeSet<(i64, Date, Place)>,
@@ -82,11 +82,11 @@ impl<'a> Payments<'a> {
         }
         let open: BTreeSet<_> = accounts.iter().filter_map(|account| account.open_payment.map(key)).collect();
         for one in fingerprints {
-            let LineMark { fingerprint, replaces, .. } = &one.mark;
+            let LineNote { fingerprint, replaces, .. } = &one.note;
             let of_day = all.fingerprints.entry((fingerprint.amount, fingerprint.date)).or_default();
             of_day.retain(|earlier| Some(earlier.number) != *replaces);
             of_day.push(one);
-            // No line can take a mark with an open payment. Left uncounted, it makes the recording of an equal line fail.
+            // No line can take a note with an open payment. Left uncounted, it makes the recording of an equal line fail.
             let is_open = one.records.iter().any(|record| open.contains(&key(*record)));
             *all.counts.entry(fingerprint).or_default() += u32::from(!is_open);
             all.imported.extend(one.records.iter().filter_map(|record| all.places.get(&key(*record))));
@@ -94,11 +94,11 @@ impl<'a> Payments<'a> {
         all
     }
 
-    /// The mark that a credit would get now.
-    pub fn mark(&self, fingerprint: &LineFingerprint, earlier: Option<&RecordedLine>) -> LineMark {
-        LineMark {
+    /// The note that a credit would get now.
+    pub fn note(&self, fingerprint: &LineFingerprint, earlier: Option<&RecordedLine>) -> LineNote {
+        LineNote {
             fingerprint: fingerprint.clone(),
-            equal_marks: self.counts.get(fingerprint).copied().unwrap_or(0),
+            equal_notes: self.counts.get(fingerprint).copied().unwrap_or(0),
             replaces: earlier.map(|earlier| earlier.number),
             returned_on: None,
         }
@@ -149,22 +149,22 @@ impl<'a> Payments<'a> {
         let BankLine { amount, date, .. } = *subject.line;
         let days = (date.plus_days(-LATE_DAYS), date);
         let fits = |recorded: &&RecordedLine| {
-            (are_alike(&recorded.mark.fingerprint, &subject.fingerprint)
+            (are_alike(&recorded.note.fingerprint, &subject.fingerprint)
                 || self.is_of_debtor(recorded, subject))
-                && recorded.mark.returned_on.is_none_or(|day| day == date)
+                && recorded.note.returned_on.is_none_or(|day| day == date)
                 && self.of_line(recorded).filter(|(_, one)| !one.is_refunded).count()
                     == recorded.records.len()
         };
         let rank =
-            |recorded: &&RecordedLine| (recorded.mark.returned_on.is_none(), !self.is_undone(recorded));
+            |recorded: &&RecordedLine| (recorded.note.returned_on.is_none(), !self.is_undone(recorded));
         let line = self.lines_in(-amount, days).filter(fits).min_by_key(rank);
         let entered = self.entered_and_returned(subject, days);
         if let Some(line) = line.filter(|line| self.is_undone(line)) {
-            let mark = LineMark { returned_on: Some(date), ..self.mark(&line.mark.fingerprint, Some(line)) };
+            let note = LineNote { returned_on: Some(date), ..self.note(&line.note.fingerprint, Some(line)) };
             return Some((
                 MatchStatus::Undone,
                 self.take_line(line),
-                line.mark.returned_on.is_none().then_some(mark),
+                line.note.returned_on.is_none().then_some(note),
             ));
         }
         if let Some(line) = line.filter(|_| entered.is_none_or(|(_, one)| !one.is_void)) {
@@ -213,7 +213,7 @@ impl<'a> Payments<'a> {
         }
         // Another format can have the value date, and another text.
         let is_same = |recorded: &&RecordedLine| {
-            let own = &recorded.mark.fingerprint;
+            let own = &recorded.note.fingerprint;
             own.date == date || are_alike(own, &subject.fingerprint)
         };
         let fingerprints = self.lines_in(amount, (earliest, date.plus_days(EARLY_DAYS))).filter(is_same);
@@ -239,7 +239,7 @@ impl<'a> Payments<'a> {
     ) -> Option<&'a RecordedLine> {
         let names_debtor = subject.guess.as_ref().is_some_and(|guess| guess.is_sure);
         let fits = |recorded: &RecordedLine| {
-            let own = &recorded.mark.fingerprint;
+            let own = &recorded.note.fingerprint;
             // One payer can send the same amount for two bookings.
             let is_for_another =
                 names_debtor && own.text != subject.fingerprint.text && !recorded.records.is_empty();
@@ -262,7 +262,7 @@ impl<'a> Payments<'a> {
     }
 
     fn take_line(&mut self, recorded: &RecordedLine) -> Vec<RecordedTransfer> {
-        let LineFingerprint { amount, date, .. } = recorded.mark.fingerprint;
+        let LineFingerprint { amount, date, .. } = recorded.note.fingerprint;
         self.fingerprints.entry((amount, date)).or_default().retain(|one| one.number != recorded.number);
         let places: Vec<_> = self.of_line(recorded).map(|(place, _)| place).collect();
         // Only the fingerprint's record names a settlement.

@@ -2,7 +2,7 @@
 
 use contracts::payments::{self, BankMode, HotelMethod};
 use contracts::reservations::{
-    CompanyRefusal, Debtor, LineFingerprint, LineMark, PaymentOpening, Payout, RecordCompanyPayment,
+    CompanyRefusal, Debtor, LineFingerprint, LineNote, PaymentOpening, Payout, RecordCompanyPayment,
     RecordPayment, RecordTransfer, Refusal, SettleBookings, TRANSFER_SHARES_MAX, TransferRecord,
     TransferShare,
 };
@@ -22,13 +22,13 @@ use crate::{Turn, frame};
 /// A refusal discards the writes of earlier shares.
 #[group::handler]
 fn record(turn: &mut Turn<'_>, request: RecordTransfer) -> Result<Vec<(ReservationId, PaymentId)>, Refusal> {
-    let RecordTransfer { hotel, mark, reference, shares } = request;
-    let date = mark.fingerprint.date;
+    let RecordTransfer { hotel, note, reference, shares } = request;
+    let date = note.fingerprint.date;
     let settings = frame::hotel(turn, hotel)?;
     if !is_value_date(date, zone::date_at(turn, &settings.time_zone, clock::now(turn, hotel))) {
         return Err(CompanyRefusal::ValueDate { years_max: VALUE_DATE_YEARS_MAX.into() }.into());
     }
-    if shares.len() > TRANSFER_SHARES_MAX || mark.fingerprint.payer.len() > TRANSFER_SHARES_MAX {
+    if shares.len() > TRANSFER_SHARES_MAX || note.fingerprint.payer.len() > TRANSFER_SHARES_MAX {
         return Err(CompanyRefusal::TooManyAllocations { max: TRANSFER_SHARES_MAX as u32 }.into());
     }
     let (method, value_date) = (HotelMethod::BankTransfer, Some(date));
@@ -93,30 +93,30 @@ fn record(turn: &mut Turn<'_>, request: RecordTransfer) -> Result<Vec<(Reservati
             }
         }
     }
-    store_mark(turn, hotel, mark, records)?;
+    store_note(turn, hotel, note, records)?;
     Ok(opened)
 }
 
-/// Two colleagues can assign one line to different debtors, so only the marks show that it is recorded already.
-fn store_mark(
+/// Two colleagues can assign one line to different debtors, so only the notes show that it is recorded already.
+fn store_note(
     turn: &mut Turn<'_>,
     hotel: HotelId,
-    mark: LineMark,
+    note: LineNote,
     mut records: Vec<TransferRecord>,
 ) -> Result<(), Refusal> {
-    let LineFingerprint { amount, date, .. } = mark.fingerprint;
+    let LineFingerprint { amount, date, .. } = note.fingerprint;
     let rows = turn.scan(&RECORDED_LINES, &(hotel, amount, date), usize::MAX);
     let known = || rows.iter().map(|(_, known)| known);
-    let equal = known().filter(|known| known.mark.fingerprint == mark.fingerprint);
-    if equal.count() != mark.equal_marks as usize
-        || known().any(|known| mark.replaces.is_some() && known.mark.replaces == mark.replaces)
+    let equal = known().filter(|known| known.note.fingerprint == note.fingerprint);
+    if equal.count() != note.equal_notes as usize
+        || known().any(|known| note.replaces.is_some() && known.note.replaces == note.replaces)
     {
         return Err(Refusal::Changed);
     }
-    if let Some(voided) = known().find(|known| records.is_empty() && Some(known.number) == mark.replaces) {
+    if let Some(voided) = known().find(|known| records.is_empty() && Some(known.number) == note.replaces) {
         records.clone_from(&voided.records);
     }
     let number = rows.len() as u32;
-    turn.put(&RECORDED_LINES, &(hotel, amount, date, number), &RecordedLine { number, mark, records });
+    turn.put(&RECORDED_LINES, &(hotel, amount, date, number), &RecordedLine { number, note, records });
     Ok(())
 }

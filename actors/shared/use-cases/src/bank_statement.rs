@@ -132,7 +132,7 @@ async fn record(client: &Client, call: &Call, hotel: HotelId, one: &MatchedLine)
     let has_company = shares.iter().any(|share| matches!(share.debtor, Debtor::Company(_)));
     let reference: String = one.line.text.chars().take(PAYMENT_REFERENCE_CHARS_MAX).collect();
     let reference = Some(reference).filter(|text| has_company && domain::text::is_line(text, usize::MAX));
-    let transfer = RecordTransfer { hotel, mark: one.found.mark.clone(), reference, shares };
+    let transfer = RecordTransfer { hotel, note: one.found.note.clone(), reference, shares };
     for (reservation, payment) in client.call(call, transfer).await? {
         // The command has succeeded, so a failure to wait is no error.
         let _ = client.call(call, AwaitPaymentApplied { reservation, payment, left: None }).await;

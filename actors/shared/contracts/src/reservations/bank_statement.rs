@@ -49,11 +49,11 @@ pub struct LineFingerprint {
 
 /// What a [`RecordTransfer`] stores about its credit, and the state that its match has seen.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct LineMark {
+pub struct LineNote {
     pub fingerprint: LineFingerprint,
-    /// The number of marks with this fingerprint so far.
-    pub equal_marks: u32,
-    /// The credit's earlier mark, whose payments are void, by its number among those of the amount and date.
+    /// The number of notes with this fingerprint so far.
+    pub equal_notes: u32,
+    /// The credit's earlier note, whose payments are void, by its number among those of the amount and date.
     pub replaces: Option<u32>,
     /// The date of the debit that has returned the credit.
     pub returned_on: Option<Date>,
@@ -79,8 +79,8 @@ pub struct BankMatch {
     /// The payments that the line is, may be, or returns.
     pub transfers: Vec<RecordedTransfer>,
     /// For a return, that of its credit.
-    pub mark: LineMark,
-    /// Whether the mark has a return that is not stored yet. A [`RecordTransfer`] without shares stores it, so that an older statement
+    pub note: LineNote,
+    /// Whether the note has a return that is not stored yet. A [`RecordTransfer`] without shares stores it, so that an older statement
     /// does not record the credit, and the return takes back no other.
     pub has_new_return: bool,
 }
@@ -175,16 +175,16 @@ impl TransferRecord {
     }
 }
 
-/// Records all shares of a line with its mark, or nothing. The reply has the payments that were opened for bookings.
+/// Records all shares of a line with its note, or nothing. The reply has the payments that were opened for bookings.
 ///
 /// Refused as [changed](super::Refusal::Changed) if somebody else has recorded the line since its match: see [`TransferShare::others`] and
-/// [`LineMark`].
+/// [`LineNote`].
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, Request, derive_more::Debug)]
 #[request(reply = Vec<(ReservationId, PaymentId)>, at = self.hotel, access = crate::any_of!(BILLING_WRITE))]
 #[debug("RecordTransfer({shares:?})")]
 pub struct RecordTransfer {
     pub hotel: HotelId,
-    pub mark: LineMark,
+    pub note: LineNote,
     /// Only a company's account keeps it: see [`RecordCompanyPayment::reference`](super::RecordCompanyPayment::reference).
     pub reference: Option<String>,
     /// At most [`TRANSFER_SHARES_MAX`].
