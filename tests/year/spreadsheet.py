@@ -3,8 +3,8 @@
 import base64
 import csv
 import io
+from collections import Counter
 from collections.abc import Iterator, Sequence
-from itertools import groupby
 
 from auberge import models
 
@@ -76,15 +76,14 @@ def _check_lines(site: Installation, part: list[Account], result: models.Reserva
 
 
 def _parts(accounts: list[Account]) -> Iterator[list[Account]]:
-    """Each day of arrival is in one part. In two, namesakes would be doubtful pairs."""
-    part: list[Account] = []
-    for _, group in groupby(sorted(accounts, key=lambda one: one.stay.check_in), lambda one: one.stay.check_in):
-        of_day = list(group)
-        if len(part) + len(of_day) > ROWS_MAX:
-            yield part
-            part = []
-        part += of_day
-    yield part
+    """Namesakes are in one part. In two, those who share a night would be doubtful pairs."""
+    by_arrival = sorted(accounts, key=lambda one: one.stay.check_in)
+    parts: list[Counter[str]] = [Counter()]
+    for name, count in Counter(one.booking.name for one in by_arrival).items():
+        if parts[-1].total() + count > ROWS_MAX:
+            parts.append(Counter())
+        parts[-1][name] = count
+    return ([one for one in by_arrival if one.booking.name in names] for names in parts)
 
 
 def _old_file(accounts: list[Account], source: str) -> models.ReservationImport:
