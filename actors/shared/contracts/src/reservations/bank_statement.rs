@@ -47,7 +47,7 @@ pub struct LineFingerprint {
     pub text: Option<u16>,
 }
 
-/// What a [`RecordTransfer`] stores about its credit, and the state that its match has seen.
+/// The facts that a [`RecordTransfer`] stores about its credit, and the state that its match has seen.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LineNote {
     pub fingerprint: LineFingerprint,
