@@ -305,6 +305,48 @@ fn a_payer_s_equal_transfer_for_another_booking_is_not_hidden() {
     assert_eq!(statuses(&bench, &[second, first]), [Certain, Recorded]);
 }
 
+/// An agency's equal transfers for two bookings, and the return of one.
+fn agency_s_lines(returned: usize) -> (ReservationBench, [Reservation; 2], [BankLine; 3]) {
+    let (bench, bookings) = inn(["Ada Müller", "Bo Larsen"]);
+    let [first, second] = bookings.each_ref().map(|one| line(3, DEPOSIT, "Travel agency", &number(one)));
+    let debit = line(5, -DEPOSIT, "Travel agency", &format!("Return {}", number(&bookings[returned])));
+    (bench, bookings, [first, second, debit])
+}
+
+#[test]
+fn a_return_takes_back_the_transfer_for_the_booking_that_it_names() {
+    for (returned, recorded_first) in [0, 1].into_iter().flat_map(|at| [(at, 0), (at, 1), (at, 2)]) {
+        let (bench, bookings, lines) = agency_s_lines(returned);
+        let kept = 1 - returned;
+        upload(&bench, &[lines[kept].clone(), lines[returned].clone()][..recorded_first]);
+        if recorded_first == 2 {
+            take_back(&bench, &lines);
+        }
+        let statuses = upload(&bench, &lines);
+        let found = [returned, kept, 2].map(|at| statuses[at]);
+        assert_eq!(found, [Undone, Recorded, Undone], "{returned} {recorded_first}");
+        assert_eq!([returned, kept].map(|at| now(&bench, &bookings[at]).paid()), [0, DEPOSIT]);
+    }
+}
+
+#[test]
+fn a_returned_transfer_does_not_hide_a_payer_s_equal_one_for_another_booking() {
+    let (bench, _, [returned, other, debit]) = agency_s_lines(0);
+    upload(&bench, &[returned.clone(), debit]);
+    assert_eq!(statuses(&bench, &[other]), [Certain]);
+    let in_another_format = BankLine { text: format!("SEPA {}", returned.text), ..returned };
+    assert_eq!(statuses(&bench, &[in_another_format]), [Undone]);
+}
+
+#[test]
+fn a_voided_line_is_not_taken_for_an_equal_one_of_its_day() {
+    let (bench, [ada]) = inn(["Ada Müller"]);
+    let [other, own] = ["A Friend", "Ada Müller"].map(|name| line(3, DEPOSIT, name, &number(&ada)));
+    accept(&bench, std::slice::from_ref(&own));
+    take_back(&bench, &[BankLine { amount: -DEPOSIT, ..own.clone() }]);
+    assert_eq!(statuses(&bench, &[other, own]), [Certain, Undone]);
+}
+
 #[test]
 fn a_mistyped_invoice_number_pays_no_other_company_s_invoice() {
     let (bench, nordwind) = with_company();

@@ -1,5 +1,6 @@
 //! Gives each line of a statement its status.
 
+use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
 use contracts::reservations::{
@@ -66,9 +67,27 @@ fn match_lines(view: &View<'_>, request: &MatchBankLines) -> Result<Vec<BankMatc
         credits.retain(|&at| settle(at, payments.take_recorded(&subjects[at], likeness)));
     }
     credits.retain(|&at| settle(at, payments.take_entered(&subjects[at])));
+    let mut voided = BTreeMap::new();
+    for likeness in Likeness::ALL {
+        for &at in &credits {
+            if let Entry::Vacant(entry) = voided.entry(at)
+                && let Some(found) = payments.take_undone(&subjects[at], likeness)
+            {
+                entry.insert(found);
+            }
+        }
+    }
     let mut returned = Payments::new(&accounts, &fingerprints);
     debits.retain(|&at| {
-        let Some((status, transfers, note)) = returned.take_returned(&subjects[at]) else { return true };
+        let debit = &subjects[at];
+        // A payer's recorded transfer for one booking stays, if the new one for the booking that the debit names has come back.
+        let needs_debtor = debit.has_booking_number()
+            && credits
+                .iter()
+                .any(|&credit| reverses(debit, &subjects[credit]) && subjects[credit].names_debtor());
+        let Some((status, transfers, note)) = returned.take_returned(debit, needs_debtor) else {
+            return true;
+        };
         let found = &mut matches[at];
         (found.status, found.transfers) = (status, transfers);
         if let Some(note) = note {
@@ -80,7 +99,7 @@ fn match_lines(view: &View<'_>, request: &MatchBankLines) -> Result<Vec<BankMatc
     let mut certain = Certain::default();
     for at in credits {
         let (subject, line) = (&subjects[at], &lines[at]);
-        let (earlier, undone) = payments.take_undone(subject).unzip();
+        let (earlier, undone) = voided.remove(&at).unzip();
         matches[at].note = payments.note(&subject.fingerprint, earlier);
         let guess = subject.guess.as_ref();
         let (mut shares, is_sure) =
@@ -93,6 +112,8 @@ fn match_lines(view: &View<'_>, request: &MatchBankLines) -> Result<Vec<BankMatc
         if let Some(debit) = debit.map(|nth| debits.remove(nth)) {
             (matches[at].status, matches[debit].status) = (MatchStatus::Undone, MatchStatus::Undone);
             (matches[at].note.returned_on, matches[at].has_new_return) = (Some(lines[debit].date), true);
+            let named = subject.related().first().filter(|_| subject.names_debtor());
+            matches[at].note.debtor = named.map(|account| accounts[*account].debtor);
             continue;
         }
         // After a void, staff names the right debtor, and confirms it with a click.
@@ -100,7 +121,7 @@ fn match_lines(view: &View<'_>, request: &MatchBankLines) -> Result<Vec<BankMatc
         let undone = undone.filter(|_| line.correction.is_none());
         let (status, transfers) = match undone {
             _ if !doubtful.is_empty() => (MatchStatus::PossibleDuplicate, doubtful),
-            Some(voided) => (MatchStatus::Undone, voided),
+            Some(transfers) => (MatchStatus::Undone, transfers),
             None if shares.is_empty() => (MatchStatus::Unmatched, Vec::new()),
             None if is_sure && !line.is_return && certain.admits(&shares) => {
                 (MatchStatus::Certain, Vec::new())
@@ -122,9 +143,11 @@ fn match_lines(view: &View<'_>, request: &MatchBankLines) -> Result<Vec<BankMatc
 }
 
 fn reverses(debit: &Subject<'_>, credit: &Subject<'_>) -> bool {
+    // One payer can send the same amount for two bookings.
+    let needs_debtor = debit.has_booking_number() && credit.names_debtor();
     debit.line.amount == -credit.line.amount
         && debit.line.date >= credit.line.date
-        && (fingerprints::are_alike(&debit.fingerprint, &credit.fingerprint)
+        && ((fingerprints::are_alike(&debit.fingerprint, &credit.fingerprint) && !needs_debtor)
             || debit.related().iter().any(|one| credit.related().contains(one)))
 }
 

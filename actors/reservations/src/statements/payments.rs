@@ -34,7 +34,11 @@ impl Subject<'_> {
         self.guess.as_ref().map_or(&[], |guess| &guess.related)
     }
 
-    fn has_booking_number(&self) -> bool {
+    pub fn names_debtor(&self) -> bool {
+        self.guess.as_ref().is_some_and(|guess| guess.is_sure)
+    }
+
+    pub fn has_booking_number(&self) -> bool {
         self.guess.as_ref().is_some_and(|guess| guess.reason == MatchReason::BookingNumber)
     }
 
@@ -101,6 +105,7 @@ impl<'a> Payments<'a> {
             equal_notes: self.counts.get(fingerprint).copied().unwrap_or(0),
             replaces: earlier.map(|earlier| earlier.number),
             returned_on: None,
+            debtor: None,
         }
     }
 
@@ -121,9 +126,9 @@ impl<'a> Payments<'a> {
     pub fn take_undone(
         &mut self,
         subject: &Subject<'_>,
+        likeness: Likeness,
     ) -> Option<(&'a RecordedLine, Vec<RecordedTransfer>)> {
-        let find = |likeness| self.find_line(subject, likeness, |recorded| self.is_undone(recorded));
-        let recorded = Likeness::ALL.into_iter().find_map(find)?;
+        let recorded = self.find_line(subject, likeness, |recorded| self.is_undone(recorded))?;
         Some((recorded, self.take_line(recorded)))
     }
 
@@ -144,19 +149,21 @@ impl<'a> Payments<'a> {
         Some(vec![self.take(place)])
     }
 
-    /// Void payments go first, because the payer may have paid again since.
-    pub fn take_returned(&mut self, subject: &Subject<'_>) -> Option<Return> {
+    /// Void payments go first, because the payer may have paid again since. With `needs_debtor`, the payer's name is not enough.
+    pub fn take_returned(&mut self, subject: &Subject<'_>, needs_debtor: bool) -> Option<Return> {
         let BankLine { amount, date, .. } = *subject.line;
         let days = (date.plus_days(-LATE_DAYS), date);
         let fits = |recorded: &&RecordedLine| {
-            (are_alike(&recorded.note.fingerprint, &subject.fingerprint)
+            ((are_alike(&recorded.note.fingerprint, &subject.fingerprint) && !needs_debtor)
                 || self.is_of_debtor(recorded, subject))
                 && recorded.note.returned_on.is_none_or(|day| day == date)
                 && self.of_line(recorded).filter(|(_, one)| !one.is_refunded).count()
                     == recorded.records.len()
         };
-        let rank =
-            |recorded: &&RecordedLine| (recorded.note.returned_on.is_none(), !self.is_undone(recorded));
+        let rank = |recorded: &&RecordedLine| {
+            let is_for_another = subject.has_booking_number() && !self.is_of_debtor(recorded, subject);
+            (recorded.note.returned_on.is_none(), is_for_another, !self.is_undone(recorded))
+        };
         let line = self.lines_in(-amount, days).filter(fits).min_by_key(rank);
         let entered = self.entered_and_returned(subject, days);
         if let Some(line) = line.filter(|line| self.is_undone(line)) {
@@ -237,12 +244,11 @@ impl<'a> Payments<'a> {
         likeness: Likeness,
         is_wanted: impl Fn(&RecordedLine) -> bool,
     ) -> Option<&'a RecordedLine> {
-        let names_debtor = subject.guess.as_ref().is_some_and(|guess| guess.is_sure);
         let fits = |recorded: &RecordedLine| {
             let own = &recorded.note.fingerprint;
             // One payer can send the same amount for two bookings.
-            let is_for_another =
-                names_debtor && own.text != subject.fingerprint.text && !recorded.records.is_empty();
+            let has_debtor = !recorded.records.is_empty() || recorded.note.debtor.is_some();
+            let is_for_another = subject.names_debtor() && has_debtor && own.text != subject.fingerprint.text;
             match likeness {
                 Likeness::Equal => *own == subject.fingerprint,
                 Likeness::SameDebtor => self.is_of_debtor(recorded, subject),
@@ -255,6 +261,7 @@ impl<'a> Payments<'a> {
 
     fn is_of_debtor(&self, recorded: &RecordedLine, subject: &Subject<'_>) -> bool {
         self.of_line(recorded).any(|((at, _), _)| subject.related().contains(&at))
+            || subject.related().iter().any(|at| Some(self.accounts[*at].debtor) == recorded.note.debtor)
     }
 
     fn is_undone(&self, recorded: &RecordedLine) -> bool {

@@ -57,6 +57,8 @@ pub struct LineNote {
     pub replaces: Option<u32>,
     /// The date of the debit that has returned the credit.
     pub returned_on: Option<Date>,
+    /// The debtor that the credit names, if it came back before it had a payment to show that.
+    pub debtor: Option<Debtor>,
 }
 
 /// Finds a match for each line, and changes nothing. Equal lines of a day are counted, so the lines must be those of whole days.
