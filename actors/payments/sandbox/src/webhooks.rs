@@ -40,7 +40,7 @@ pub(crate) fn enqueue(tx: &mut Transaction<'_>, kind: &str, object: &Value) -> R
     let event = json!({
         "id": random_id("evt_"),
         "object": "event",
-        "api_version": "2024-06-20",
+        "api_version": "2026-12-16.endive",
         "created": now_secs(),
         "data": {"object": object},
         "livemode": false,

@@ -13,8 +13,9 @@ use super::error::BankError;
 use super::keys::is_plain;
 use super::objects::{Customer, Intent};
 
-/// Some servers with a subset of the API reject these parameters. They can reuse any card without the second.
-const OPTIONAL: [&str; 2] = ["description", "setup_future_usage"];
+/// Some servers with a subset of the API reject these parameters. They can reuse any card without the second, and take only
+/// cards without the third.
+const OPTIONAL: [&str; 3] = ["description", "setup_future_usage", "allowed_payment_method_types"];
 
 /// The parameters for creating an intent.
 pub(crate) struct NewIntent {
@@ -59,7 +60,7 @@ impl Bank {
         let hotel = booking.as_ref().map(|booking| format!(", {}", booking.hotel_name)).unwrap_or_default();
         let mut form = vec![
             ("description", format!("{}{hotel}", BookingNumber::from(reservation))),
-            ("payment_method_types[]", "card".to_owned()),
+            ("allowed_payment_method_types[]", "card".to_owned()),
             ("metadata[payment]", payment.to_string()),
             ("metadata[reservation]", reservation.to_string()),
             ("metadata[installation]", self.installation.to_string()),
@@ -87,7 +88,9 @@ impl Bank {
         }
         let created: Result<Intent, _> = match self.post(path, form.clone(), None).await {
             Err(error) if OPTIONAL.iter().any(|name| error.rejects(name)) => {
-                form.retain(|(name, _)| !(OPTIONAL.contains(name) && error.rejects(name)));
+                form.retain(|(name, _)| {
+                    !OPTIONAL.iter().any(|one| name.starts_with(one) && error.rejects(one))
+                });
                 self.post(path, form, None).await
             }
             result => result,

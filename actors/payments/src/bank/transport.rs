@@ -6,7 +6,7 @@ use futures::future::BoxFuture;
 use group::TraceContext;
 
 /// The version of Stripe's API that requests are written for. Without it, the account's own version would apply.
-pub const API_VERSION: &str = "2024-06-20";
+pub const API_VERSION: &str = "2026-12-16.endive";
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 /// The longest response that is read, in bytes.
