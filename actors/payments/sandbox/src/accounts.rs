@@ -48,8 +48,7 @@ pub(crate) fn retrieve(tx: &Transaction<'_>) -> ApiResult {
     // No name of a further account has an underscore.
     let id = format!("acct_{}", tx.account().unwrap_or("of_server"));
     if !has(tx, "read_account")? {
-        let message = format!("This key may not read the account '{id}'.");
-        return Ok(ApiResponse::error(403, json!({"type": "invalid_request_error", "message": message})));
+        return Ok(forbidden(&format!("read the account '{id}'")));
     }
     Ok(ApiResponse::ok(
         json!({"id": id, "object": "account", "charges_enabled": has(tx, "charges_enabled")?}),
@@ -58,7 +57,7 @@ pub(crate) fn retrieve(tx: &Transaction<'_>) -> ApiResult {
 
 /// `POST /_sandbox/account`: turns the account's features on or off.
 pub(crate) fn set_features(tx: &mut Transaction<'_>, form: &Form) -> ApiResponse {
-    for feature in ["charges_enabled", "read_account", "moto"] {
+    for feature in ["charges_enabled", "read_account", "moto", "checkout", "ideal", "read_payouts"] {
         if let Some(value) = form.get(feature) {
             tx.put(&format!("feature/{feature}"), &(value == "true"));
         }
@@ -66,16 +65,38 @@ pub(crate) fn set_features(tx: &mut Transaction<'_>, form: &Form) -> ApiResponse
     ApiResponse::ok(json!({"set": true}))
 }
 
-/// The error for creating or confirming an intent, if that needs a feature which the account lacks.
+/// The error for creating or confirming an intent or a session, if that needs a feature which the account or the API lacks.
 pub(crate) fn refusal(tx: &Transaction<'_>, key: &str, form: &Form) -> Result<Option<ApiResponse>, Fault> {
     if key.contains("_live_") && !has(tx, "charges_enabled")? {
         return Ok(Some(refused("testmode_charges_only", "This account is not activated.")));
+    }
+    if !form.values("payment_method_types").is_empty() {
+        return Ok(Some(refused(
+            "payment_method_types_no_longer_supported",
+            "Use allowed_payment_method_types.",
+        )));
     }
     let lacks_moto = form.get(MOTO).is_some() && !has(tx, "moto")?;
     Ok(lacks_moto.then(|| refused("parameter_unknown", &format!("Unknown parameter: {MOTO}"))))
 }
 
-fn has(tx: &Transaction<'_>, feature: &str) -> Result<bool, Fault> {
+/// The error for a path that a restricted key of the account may not use.
+pub(crate) fn lacking_permission(tx: &Transaction<'_>, path: &[&str]) -> Result<Option<ApiResponse>, Fault> {
+    Ok(match path {
+        ["v1", "checkout", ..] if !has(tx, "checkout")? => Some(forbidden("use Checkout Sessions")),
+        ["v1", "payouts" | "balance_transactions", ..] if !has(tx, "read_payouts")? => {
+            Some(forbidden("read payouts"))
+        }
+        _ => None,
+    })
+}
+
+fn forbidden(action: &str) -> ApiResponse {
+    let message = format!("This key may not {action}.");
+    ApiResponse::error(403, json!({"type": "invalid_request_error", "message": message}))
+}
+
+pub(crate) fn has(tx: &Transaction<'_>, feature: &str) -> Result<bool, Fault> {
     Ok(tx.get(&format!("feature/{feature}"))?.unwrap_or(true))
 }
 

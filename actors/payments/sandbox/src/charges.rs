@@ -6,10 +6,12 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use store::Fault;
 
+use crate::balance::{self, Kind};
 use crate::cards::Decline;
 use crate::database::{Transaction, now_secs, random_id};
 use crate::form::Form;
 use crate::intents::Intent;
+use crate::methods::Method;
 use crate::response::{ApiResponse, ApiResult, not_found};
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -22,29 +24,51 @@ pub(crate) struct Charge {
     pub decline: Option<Decline>,
     pub metadata: BTreeMap<String, String>,
     pub created: u64,
+    /// The part of the amount that is only held, or was released.
+    #[serde(default)]
+    pub uncaptured: i64,
+    pub capture_before: Option<u64>,
+    pub transaction: Option<String>,
 }
 
-/// Charges the card of `intent`.
+/// Charges the card of `intent`. The money moves when it is [captured](capture).
 pub(crate) fn attempt(
     tx: &mut Transaction<'_>,
     intent: &Intent,
-    method: &str,
+    method: &Method,
     decline: Option<Decline>,
 ) -> Result<Charge, Fault> {
     let charge = Charge {
-        id: random_id("ch_"),
+        id: random_id(if method.card.is_some() { "ch_" } else { "py_" }),
         intent: intent.id.clone(),
         amount: intent.amount,
         currency: intent.currency.clone(),
-        payment_method: method.to_owned(),
+        payment_method: method.id.clone(),
         decline,
         metadata: intent.metadata.clone(),
         created: now_secs(),
+        uncaptured: intent.amount,
+        capture_before: intent.capture_before,
+        transaction: None,
     };
     tx.put(&format!("charge/{}", charge.id), &charge);
     let sequence = tx.next()?;
     tx.put(&format!("charges-of/{}/{sequence:020}", intent.id), &charge.id);
     Ok(charge)
+}
+
+/// Adds the amount that an intent has received to the balance.
+pub(crate) fn capture(tx: &mut Transaction<'_>, intent: &Intent) -> Result<(), Fault> {
+    let key = format!("charge/{}", intent.latest_charge.as_deref().unwrap_or_default());
+    let Some(charge) = tx.get::<Charge>(&key)? else { return Ok(()) };
+    let kind = if is_by_card(&charge.id) { Kind::Charge } else { Kind::Payment };
+    let transaction = balance::add(tx, kind, Some(&charge.id), (intent.received(), &intent.currency))?;
+    tx.put(&key, &Charge { uncaptured: intent.shortfall, transaction: Some(transaction), ..charge });
+    Ok(())
+}
+
+pub(crate) fn is_by_card(charge: &str) -> bool {
+    charge.starts_with("ch_")
 }
 
 /// `GET /v1/charges/{id}`.
@@ -68,11 +92,19 @@ pub(crate) fn list(tx: &Transaction<'_>, form: &Form) -> ApiResult {
 
 pub(crate) fn to_json(charge: &Charge) -> Value {
     let failure = charge.decline.map(Decline::error_fields);
+    let captured = if failure.is_none() { charge.amount - charge.uncaptured } else { 0 };
+    let details = if is_by_card(&charge.id) {
+        json!({"type": "card", "card": charge.capture_before.map_or(json!({}), |at| json!({"capture_before": at}))})
+    } else {
+        json!({"type": "ideal", "ideal": {}})
+    };
     json!({
         "id": charge.id,
         "object": "charge",
         "amount": charge.amount,
-        "captured": failure.is_none(),
+        "amount_captured": captured,
+        "balance_transaction": charge.transaction,
+        "captured": captured > 0,
         "created": charge.created,
         "currency": charge.currency,
         "failure_code": failure.map(|(code, _, _)| code),
@@ -82,6 +114,7 @@ pub(crate) fn to_json(charge: &Charge) -> Value {
         "paid": failure.is_none(),
         "payment_intent": charge.intent,
         "payment_method": charge.payment_method,
+        "payment_method_details": details,
         "status": if failure.is_none() { "succeeded" } else { "failed" },
     })
 }

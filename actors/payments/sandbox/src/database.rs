@@ -1,6 +1,7 @@
 //! The bank's store: rows of JSON, changed in atomic batches that are on disk before they become visible.
 //!
 //! Keys: `intent/pi_…`, `refund/re_…`, `refunds-of/pi_…/SEQ`, `charge/ch_…`, `charges-of/pi_…/SEQ`, `method/pm_…`, `dispute/du_…`,
+//! `session/cs_…`, `payout/po_…`, `movement/txn_…`, `unpaid/CURRENCY/SEQ` (balance transactions that are in no payout),
 //! `intent-list/SEQ` and `refund-list/SEQ` (ids in the order of their creation), `key/…` (idempotency), `event/SEQ` (not delivered yet), `later/MILLIS/re_…` (refunds that will change), `meta/…`.
 //! The rows of a further account are below `account/NAME/`, except for the [`SHARED`] ones.
 
@@ -17,7 +18,7 @@ use tokio::sync::Notify;
 /// The rows that all accounts share.
 const SHARED: [&str; 3] = ["meta/", "event/", "later/"];
 /// The objects that also change without a request that has a key. `meta/owner/ID` names the account of each.
-const OWNED: [&str; 3] = ["intent/", "refund/", "dispute/"];
+const OWNED: [&str; 4] = ["intent/", "refund/", "dispute/", "session/"];
 
 /// The store. Transactions run one at a time, but wait for the disk together.
 pub(crate) struct Database {

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use store::Fault;
 
+use crate::balance::{self, Kind};
 use crate::database::{Transaction, now_secs, random_id};
 use crate::form::Form;
 use crate::intents::{self, Intent};
@@ -66,6 +67,9 @@ struct Dispute {
     created: u64,
     /// The number of its creation.
     sequence: u64,
+    /// Its balance transactions, as responses have them.
+    #[serde(default)]
+    transactions: Vec<Value>,
 }
 
 impl Listed for Dispute {
@@ -99,10 +103,11 @@ pub(crate) fn open(
         evidence: None,
         created: now_secs(),
         sequence: tx.next()?,
+        transactions: Vec::new(),
     };
     lists::append(tx, Dispute::KIND, &dispute.id, &dispute);
     lists::append(tx, &list_of(&intent.id), &dispute.id, &dispute);
-    save(tx, &dispute, "created", false)
+    save(tx, dispute, "created", false)
 }
 
 /// `POST /_sandbox/disputes`: the holder of any card disputes `payment_intent`, in full or for an `amount`. With `inquiry=true` their
@@ -155,7 +160,7 @@ pub(crate) fn update(tx: &mut Transaction<'_>, id: &str, form: Option<&Form>) ->
     };
     dispute.status = if before.is_inquiry() { for_inquiry } else { for_chargeback };
     let event = if dispute.status.is_closed() { "closed" } else { "updated" };
-    save(tx, &dispute, event, before.is_withdrawn()).map(ApiResponse::ok)
+    save(tx, dispute, event, before.is_withdrawn()).map(ApiResponse::ok)
 }
 
 /// The amount of an intent that its cardholder has got back; `None` while a chargeback is open.
@@ -178,18 +183,22 @@ fn list_of(intent: &str) -> String {
 /// Stores a dispute with its events, and returns it.
 fn save(
     tx: &mut Transaction<'_>,
-    dispute: &Dispute,
+    mut dispute: Dispute,
     event: &str,
     was_withdrawn: bool,
 ) -> Result<Value, Fault> {
-    tx.put(&format!("dispute/{}", dispute.id), dispute);
-    let object = to_json(dispute);
     let funds = match (was_withdrawn, dispute.status.is_withdrawn()) {
-        (false, true) => Some("funds_withdrawn"),
-        (true, false) => Some("funds_reinstated"),
+        (false, true) => Some(("funds_withdrawn", -dispute.amount)),
+        (true, false) => Some(("funds_reinstated", dispute.amount)),
         (false, false) | (true, true) => None,
     };
-    for event in std::iter::once(event).chain(funds) {
+    if let Some((_, amount)) = funds {
+        let id = balance::add(tx, Kind::Adjustment, Some(&dispute.id), (amount, &dispute.currency))?;
+        dispute.transactions.push(balance::read(tx, &id)?);
+    }
+    tx.put(&format!("dispute/{}", dispute.id), &dispute);
+    let object = to_json(&dispute);
+    for event in std::iter::once(event).chain(funds.map(|(event, _)| event)) {
         webhooks::enqueue(tx, &format!("charge.dispute.{event}"), &object)?;
     }
     Ok(object)
@@ -197,16 +206,14 @@ fn save(
 
 fn to_json(dispute: &Dispute) -> Value {
     let Dispute { amount, status, .. } = *dispute;
-    let movements = [(!status.is_inquiry()).then_some(-amount), (status == Status::Won).then_some(amount)];
-    let transaction = |amount: i64| json!({"object": "balance_transaction", "amount": amount, "currency": dispute.currency, "fee": 0, "net": amount});
-    let transactions: Vec<Value> = movements.into_iter().flatten().map(transaction).collect();
     let reason =
         if dispute.claim == Claim::ProductNotReceived { "product_not_received" } else { "fraudulent" };
     json!({
         "id": dispute.id,
         "object": "dispute",
         "amount": amount,
-        "balance_transactions": transactions,
+        // A dispute of 0.1.0 has none stored.
+        "balance_transactions": Some(&dispute.transactions).filter(|all| !all.is_empty() || status.is_inquiry()),
         "charge": dispute.charge,
         "created": dispute.created,
         "currency": dispute.currency,

@@ -8,12 +8,12 @@ use poem::http::Method;
 use serde_json::Value;
 use store::{Fault, Memory};
 
+use crate::attempts;
 use crate::database::{Database, Transaction};
 use crate::faults::Faults;
 use crate::intent_json;
 use crate::intents::{self, Intent, Status};
 use crate::refunds::{self, Refund, RefundStatus};
-use crate::response::Body;
 use crate::server::{ApiRequest, Bank};
 
 const BASE_URL: &str = "https://bank.example";
@@ -59,7 +59,7 @@ impl Embedded {
             idempotency: idempotency_key.map(str::to_owned),
             body: pairs.join("&").into_bytes(),
         });
-        (response.status, if let Body::Json(body) = response.body { body } else { Value::Null })
+        (response.status, response.into_json())
     }
 
     /// All PaymentIntents and SetupIntents, the oldest first.
@@ -80,7 +80,7 @@ impl Embedded {
     pub fn decide(&self, intent: &str, succeeds: bool) {
         let is_open = |intent: &Intent| matches!(intent.status, Status::RequiresAction | Status::Processing);
         self.transact(|tx| match intents::find(tx, intent)?.filter(is_open) {
-            Some(intent) => intents::decide(tx, intent, succeeds, BASE_URL).map(drop),
+            Some(intent) => attempts::decide(tx, intent, succeeds, BASE_URL).map(drop),
             None => Ok(()),
         });
     }

@@ -43,15 +43,32 @@ impl Form {
         entries.collect()
     }
 
-    /// Whether `name[]` (or `name[0]`, …) names `value`.
+    /// The parameters below `name`, without it: `name[a][b]` becomes `a[b]`.
+    pub fn within(&self, name: &str) -> Self {
+        let pairs = self.pairs.iter().filter_map(|(have, value)| {
+            let rest = have.strip_prefix(name)?.strip_prefix('[')?;
+            Some((rest.replacen(']', "", 1), value.clone()))
+        });
+        Self { pairs: pairs.collect() }
+    }
+
+    /// The parameter `currency`, in small letters.
+    pub fn currency(&self) -> Option<String> {
+        let is_code = |code: &&str| code.len() == 3 && code.bytes().all(|byte| byte.is_ascii_alphabetic());
+        self.get("currency").filter(is_code).map(str::to_ascii_lowercase)
+    }
+
+    /// The values of `name[]`, or of `name[0]` and so on.
+    pub fn values(&self, name: &str) -> Vec<&str> {
+        let values = self.pairs.iter().filter_map(|(have, value)| {
+            let index = have.strip_prefix(name)?.strip_prefix('[')?.strip_suffix(']')?;
+            index.bytes().all(|byte| byte.is_ascii_digit()).then_some(value.as_str())
+        });
+        values.collect()
+    }
+
     pub fn lists(&self, name: &str, value: &str) -> bool {
-        self.pairs.iter().any(|(have, is)| {
-            let index = have
-                .strip_prefix(name)
-                .and_then(|rest| rest.strip_prefix('['))
-                .and_then(|rest| rest.strip_suffix(']'));
-            is == value && index.is_some_and(|index| index.bytes().all(|byte| byte.is_ascii_digit()))
-        })
+        self.values(name).contains(&value)
     }
 
     /// The same request has the same digest, whatever the order of its parameters.

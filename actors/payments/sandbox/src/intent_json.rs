@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::intents::{Intent, PaymentFailure};
+use crate::intents::{Intent, PaymentFailure, Status};
 use crate::response::ApiResponse;
 
 /// The error for an operation that the status of an intent does not allow.
@@ -45,14 +45,15 @@ pub(crate) fn to_json(intent: &Intent, base: &str) -> Value {
     });
     let error = intent.failure.map(|failure| error_json(intent, failure));
     let mut object = if intent.is_setup() {
-        json!({"last_setup_error": error, "usage": intent.usage})
+        json!({"cancellation_reason": null, "last_setup_error": error, "usage": intent.usage})
     } else {
         json!({
             "amount": intent.amount,
-            "amount_capturable": 0,
+            "amount_capturable": if intent.status == Status::RequiresCapture { intent.amount } else { 0 },
             "amount_received": intent.received(),
             "canceled_at": intent.canceled_at,
-            "capture_method": "automatic",
+            "cancellation_reason": intent.has_expired.then_some("automatic"),
+            "capture_method": if intent.is_manual { "manual" } else { "automatic" },
             "confirmation_method": "automatic",
             "currency": intent.currency,
             "last_payment_error": error,
@@ -63,7 +64,6 @@ pub(crate) fn to_json(intent: &Intent, base: &str) -> Value {
     for (name, value) in [
         ("id", json!(intent.id)),
         ("object", json!(intent.object())),
-        ("cancellation_reason", Value::Null),
         ("client_secret", json!(intent.client_secret)),
         ("created", json!(intent.created)),
         ("customer", json!(intent.customer)),
@@ -72,7 +72,7 @@ pub(crate) fn to_json(intent: &Intent, base: &str) -> Value {
         ("metadata", json!(intent.metadata)),
         ("next_action", json!(action)),
         ("payment_method", json!(intent.payment_method)),
-        ("payment_method_types", json!(["card"])),
+        ("payment_method_types", json!(intent.method_kinds)),
         ("status", json!(intent.status.into_str())),
     ] {
         object[name] = value;

@@ -1,4 +1,5 @@
 //! PaymentIntents and SetupIntents: `requires_payment_method` → `requires_confirmation` → `requires_action` → `succeeded`, or `canceled`.
+//! A pre-authorisation has `requires_capture` before `succeeded`.
 
 use std::collections::BTreeMap;
 
@@ -6,17 +7,16 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use store::Fault;
 
-use crate::accounts::MOTO;
-use crate::cards::{Behaviour, Decline};
+use crate::attempts::confirm_now;
+use crate::cards::Decline;
 use crate::charges;
 use crate::currencies;
 use crate::database::{Transaction, now_secs, random_id};
 use crate::form::Form;
-use crate::intent_json::{error_json, to_json, unexpected};
+use crate::intent_json::{to_json, unexpected};
 use crate::lists::{self, Listed};
-use crate::methods::{self, Method};
 use crate::response::{ApiResponse, ApiResult, invalid, invalid_param, not_found};
-use crate::{disputes, saved_cards, webhooks};
+use crate::{capture, methods, saved_cards, webhooks};
 
 /// The names of the lists.
 pub(crate) const PAYMENTS: &str = "intent";
@@ -32,6 +32,7 @@ pub(crate) enum Status {
     Succeeded,
     Canceled,
     Processing,
+    RequiresCapture,
 }
 
 /// Why the last attempt failed.
@@ -70,9 +71,66 @@ pub(crate) struct Intent {
     /// The part of the amount that a success has not received.
     #[serde(default)]
     pub shortfall: i64,
+    /// Whether its amount is only held until it is captured.
+    #[serde(default)]
+    pub is_manual: bool,
+    pub capture_before: Option<u64>,
+    /// Whether the bank has cancelled it.
+    #[serde(default)]
+    pub has_expired: bool,
+    /// The Checkout Session that has created it.
+    pub session: Option<String>,
+    /// The types of payment methods that it takes.
+    #[serde(default = "only_cards")]
+    pub method_kinds: Vec<String>,
+}
+
+fn only_cards() -> Vec<String> {
+    vec![methods::CARD.to_owned()]
 }
 
 impl Intent {
+    /// An intent that is not [added](add) yet.
+    pub fn new(form: &Form, amount: i64, currency: String) -> Self {
+        let id = random_id(if amount == 0 { "seti_" } else { "pi_" });
+        let text = |name| form.get(name).map(str::to_owned);
+        let payment_method = text("payment_method");
+        Self {
+            client_secret: random_id(&format!("{id}_secret_")),
+            id,
+            amount,
+            currency,
+            status: if payment_method.is_some() {
+                Status::RequiresConfirmation
+            } else {
+                Status::RequiresPaymentMethod
+            },
+            metadata: form.map("metadata"),
+            description: text("description"),
+            payment_method,
+            latest_charge: None,
+            return_url: None,
+            action: None,
+            failure: None,
+            created: 0,
+            canceled_at: None,
+            sequence: 0,
+            customer: text("customer"),
+            usage: text("setup_future_usage"),
+            shortfall: 0,
+            is_manual: amount > 0 && form.get("capture_method") == Some("manual"),
+            capture_before: None,
+            has_expired: false,
+            session: None,
+            method_kinds: only_cards(),
+        }
+    }
+
+    pub fn of_setup(form: &Form) -> Self {
+        let usage = form.get("usage").unwrap_or("off_session").to_owned();
+        Self { usage: Some(usage), ..Self::new(form, 0, String::new()) }
+    }
+
     pub const fn is_setup(&self) -> bool {
         self.amount == 0
     }
@@ -109,77 +167,52 @@ pub(crate) fn list(tx: &Transaction<'_>, kind: &str, form: &Form, base: &str) ->
 
 /// `POST /v1/payment_intents`.
 pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form, base: &str) -> ApiResult {
-    let Some(Ok(amount)) = form.integer("amount") else {
-        return Ok(invalid_param("amount", "Missing required param, or not an integer: amount."));
-    };
-    let currency = form.get("currency").unwrap_or_default().to_ascii_lowercase();
-    if currency.len() != 3 || !currency.bytes().all(|byte| byte.is_ascii_lowercase()) {
-        return Ok(invalid_param("currency", "Invalid currency."));
+    match price(form, "amount") {
+        Ok((amount, currency)) => insert(tx, Intent::new(form, amount, currency), form, base),
+        Err(refusal) => Ok(refusal),
     }
-    let beyond = beyond_limits(amount, &currency, currencies::AMOUNT_MAX);
-    if let Some(refused) = beyond.or_else(|| indivisible(amount, &currency)) {
-        return Ok(refused);
-    }
-    if form.get("capture_method").is_some_and(|method| !method.starts_with("automatic")) {
-        return Ok(invalid_param("capture_method", "The sandbox bank captures by itself only."));
-    }
-    insert(tx, form, base, (amount, currency), form.get("setup_future_usage"))
 }
 
 /// `POST /v1/setup_intents`.
 pub(crate) fn create_setup(tx: &mut Transaction<'_>, form: &Form, base: &str) -> ApiResult {
-    insert(tx, form, base, (0, String::new()), form.get("usage").or(Some("off_session")))
+    insert(tx, Intent::of_setup(form), form, base)
 }
 
-fn insert(
-    tx: &mut Transaction<'_>,
-    form: &Form,
-    base: &str,
-    (amount, currency): (i64, String),
-    usage: Option<&str>,
-) -> ApiResult {
-    let payment_method = form.get("payment_method");
-    let customer = form.get("customer");
-    if let Some(refused) = saved_cards::check(tx, form, customer)? {
+/// The amount in the parameter `name` and its currency, if they can be charged.
+pub(crate) fn price(form: &Form, name: &str) -> Result<(i64, String), ApiResponse> {
+    let Some(Ok(amount)) = form.integer(name) else {
+        return Err(invalid_param(name, &format!("Missing required param, or not an integer: {name}.")));
+    };
+    let currency = form.currency().ok_or_else(|| invalid_param("currency", "Invalid currency."))?;
+    let beyond = beyond_limits(amount, &currency, currencies::AMOUNT_MAX);
+    beyond.or_else(|| indivisible(amount, &currency)).map_or(Ok((amount, currency)), Err)
+}
+
+fn insert(tx: &mut Transaction<'_>, mut intent: Intent, form: &Form, base: &str) -> ApiResult {
+    if let Some(refused) = saved_cards::check(tx, form, intent.customer.as_deref())? {
         return Ok(refused);
     }
-    let id = random_id(if amount == 0 { "seti_" } else { "pi_" });
-    let status =
-        if payment_method.is_some() { Status::RequiresConfirmation } else { Status::RequiresPaymentMethod };
-    let mut intent = Intent {
-        client_secret: random_id(&format!("{id}_secret_")),
-        id,
-        amount,
-        currency,
-        status,
-        metadata: form.map("metadata"),
-        description: form.get("description").map(str::to_owned),
-        payment_method: payment_method.map(str::to_owned),
-        latest_charge: None,
-        return_url: None,
-        action: None,
-        failure: None,
-        created: now_secs(),
-        canceled_at: None,
-        sequence: tx.next()?,
-        customer: customer.map(str::to_owned),
-        usage: usage.map(str::to_owned),
-        shortfall: 0,
-    };
-    let kind = if intent.is_setup() { SETUPS } else { PAYMENTS };
-    lists::append(tx, kind, &intent.id, &intent);
-    if let Some(customer) = customer {
-        lists::append(tx, &format!("{kind}-of-{customer}"), &intent.id, &intent);
-    }
+    add(tx, &mut intent)?;
     if form.get("confirm") == Some("true") {
         return confirm_now(tx, &mut intent, form, base);
     }
-    save(tx, &intent);
     response(tx, &intent, form, base)
 }
 
+/// Stores a new intent.
+pub(crate) fn add(tx: &mut Transaction<'_>, intent: &mut Intent) -> Result<(), Fault> {
+    (intent.created, intent.sequence) = (now_secs(), tx.next()?);
+    let kind = if intent.is_setup() { SETUPS } else { PAYMENTS };
+    lists::append(tx, kind, &intent.id, intent);
+    if let Some(customer) = &intent.customer {
+        lists::append(tx, &format!("{kind}-of-{customer}"), &intent.id, intent);
+    }
+    save(tx, intent);
+    Ok(())
+}
+
 /// The error for an amount that is too small or too large.
-fn beyond_limits(amount: i64, currency: &str, max: i64) -> Option<ApiResponse> {
+pub(crate) fn beyond_limits(amount: i64, currency: &str, max: i64) -> Option<ApiResponse> {
     let min = currencies::amount_min(currency);
     let (code, message) = if amount < min {
         ("amount_too_small", format!("Amount must be at least {}.", currencies::format(min, currency)))
@@ -204,6 +237,9 @@ pub(crate) fn indivisible(amount: i64, currency: &str) -> Option<ApiResponse> {
 /// `POST /v1/payment_intents/{id}/confirm`.
 pub(crate) fn confirm(tx: &mut Transaction<'_>, id: &str, form: &Form, base: &str) -> ApiResult {
     let Some(mut intent) = find(tx, id)? else { return Ok(not_found(404, "payment_intent", "intent")) };
+    if intent.session.is_some() {
+        return Ok(of_session());
+    }
     if let Some(refused) = saved_cards::check(tx, form, intent.customer.as_deref())? {
         return Ok(refused);
     }
@@ -220,8 +256,8 @@ pub(crate) fn confirm(tx: &mut Transaction<'_>, id: &str, form: &Form, base: &st
 }
 
 /// `GET /v1/payment_intents/{id}`.
-pub(crate) fn retrieve(tx: &Transaction<'_>, id: &str, form: &Form, base: &str) -> ApiResult {
-    match find(tx, id)? {
+pub(crate) fn retrieve(tx: &mut Transaction<'_>, id: &str, form: &Form, base: &str) -> ApiResult {
+    match capture::current(tx, id, base)? {
         Some(intent) => response(tx, &intent, form, base),
         None => Ok(not_found(404, "payment_intent", "intent")),
     }
@@ -231,142 +267,54 @@ pub(crate) fn retrieve(tx: &Transaction<'_>, id: &str, form: &Form, base: &str) 
 pub(crate) fn cancel(tx: &mut Transaction<'_>, id: &str, form: &Form, base: &str) -> ApiResult {
     let Some(mut intent) = find(tx, id)? else { return Ok(not_found(404, "payment_intent", "intent")) };
     match intent.status {
-        Status::RequiresPaymentMethod | Status::RequiresConfirmation | Status::RequiresAction => {}
         Status::Succeeded | Status::Canceled | Status::Processing => {
             return Ok(unexpected(&intent, "cancel", base));
         }
+        Status::RequiresCapture => {}
+        _ if intent.session.is_some() => return Ok(of_session()),
+        Status::RequiresPaymentMethod | Status::RequiresConfirmation | Status::RequiresAction => {}
     }
-    intent.status = Status::Canceled;
-    intent.action = None;
-    intent.canceled_at = Some(now_secs());
-    save(tx, &intent);
-    announce(tx, &intent, "canceled", base)?;
+    end(tx, &mut intent, false, base)?;
     response(tx, &intent, form, base)
 }
 
-/// The result of 3-D Secure. `None` if the intent does not require it.
-pub(crate) fn authenticated(
+/// Cancels an intent, at its merchant's request or because it has expired.
+pub(crate) fn end(
     tx: &mut Transaction<'_>,
-    id: &str,
-    action: &str,
-    success: bool,
+    intent: &mut Intent,
+    has_expired: bool,
     base: &str,
-) -> Result<Option<Intent>, Fault> {
-    awaiting(tx, id, action)?.map_or(Ok(None), |intent| decide(tx, intent, success, base))
-}
-
-/// Ends the authentication or the processing of an intent.
-pub(crate) fn decide(
-    tx: &mut Transaction<'_>,
-    mut intent: Intent,
-    success: bool,
-    base: &str,
-) -> Result<Option<Intent>, Fault> {
-    let Some(method) = methods::find_optional(tx, intent.payment_method.as_deref())? else { return Ok(None) };
+) -> Result<(), Fault> {
+    intent.status = Status::Canceled;
     intent.action = None;
-    if success {
-        let decline = method.card.behaviour.decline(intent.is_setup());
-        charge(tx, &mut intent, &method, decline, base)?;
-    } else {
-        fail(tx, &mut intent, PaymentFailure::NotAuthenticated, base)?;
-    }
-    save(tx, &intent);
-    Ok(Some(intent))
+    intent.canceled_at = Some(now_secs());
+    intent.has_expired = has_expired;
+    save(tx, intent);
+    announce(tx, intent, "canceled", base)
 }
 
-/// The intent of a 3-D Secure page.
-pub(crate) fn awaiting(tx: &Transaction<'_>, id: &str, action: &str) -> Result<Option<Intent>, Fault> {
-    let intent = find(tx, id)?;
-    Ok(intent
-        .filter(|intent| intent.status == Status::RequiresAction && intent.action.as_deref() == Some(action)))
+fn of_session() -> ApiResponse {
+    invalid("You cannot confirm or cancel the intent of a Checkout Session. Expire the session instead.")
 }
 
 pub(crate) fn find(tx: &Transaction<'_>, id: &str) -> Result<Option<Intent>, Fault> {
     tx.get(&format!("intent/{id}"))
 }
 
-fn save(tx: &mut Transaction<'_>, intent: &Intent) {
+pub(crate) fn save(tx: &mut Transaction<'_>, intent: &Intent) {
     tx.put(&format!("intent/{}", intent.id), intent);
 }
 
-fn confirm_now(tx: &mut Transaction<'_>, intent: &mut Intent, form: &Form, base: &str) -> ApiResult {
-    let Some(method) = methods::find_optional(tx, intent.payment_method.as_deref())? else {
-        return Ok(invalid("You cannot confirm this PaymentIntent: it has no payment method."));
-    };
-    if method.card.brand == "amex"
-        && !intent.is_setup()
-        && let Some(refused) = beyond_limits(intent.amount, &intent.currency, currencies::AMEX_AMOUNT_MAX)
-    {
-        return Ok(refused);
-    }
-    if let Some(url) = form.get("return_url") {
-        intent.return_url = Some(url.to_owned());
-    }
-    intent.failure = None;
-    let behaviour = method.card.behaviour;
-    let is_away = form.get("off_session") == Some("true");
-    let is_exempt = form.get(MOTO) == Some("true") || (is_away && saved_cards::is_exempt(&method));
-    if behaviour == Behaviour::Processes {
-        intent.status = Status::Processing;
-        announce(tx, intent, "processing", base)?;
-    } else if !behaviour.authenticates() || is_exempt {
-        charge(tx, intent, &method, behaviour.decline(intent.is_setup()), base)?;
-    } else if is_away {
-        charge(tx, intent, &method, Some(Decline::AuthenticationRequired), base)?;
-    } else {
-        intent.status = Status::RequiresAction;
-        intent.action = Some(random_id(""));
-        announce(tx, intent, "requires_action", base)?;
-    }
-    save(tx, intent);
-    let Some(failure) = intent.failure else { return response(tx, intent, form, base) };
-    let mut error = error_json(intent, failure);
-    error[intent.object()] = to_json(intent, base);
-    Ok(ApiResponse::error(402, error))
-}
-
-fn charge(
+pub(crate) fn announce(
     tx: &mut Transaction<'_>,
-    intent: &mut Intent,
-    method: &Method,
-    decline: Option<Decline>,
+    intent: &Intent,
+    event: &str,
     base: &str,
 ) -> Result<(), Fault> {
-    if !intent.is_setup() {
-        intent.latest_charge = Some(charges::attempt(tx, intent, &method.id, decline)?.id);
-    }
-    if let Some(decline) = decline {
-        return fail(tx, intent, PaymentFailure::Declined(decline), base);
-    }
-    intent.status = Status::Succeeded;
-    intent.shortfall = i64::from(method.card.behaviour == Behaviour::PaysLess && !intent.is_setup());
-    saved_cards::attach(tx, intent, method);
-    announce(tx, intent, "succeeded", base)?;
-    if let (Behaviour::Disputed(claim, count), false) = (method.card.behaviour, intent.is_setup()) {
-        for _ in 0..count {
-            disputes::open(tx, intent, intent.amount, claim)?;
-        }
-    }
-    Ok(())
-}
-
-fn fail(
-    tx: &mut Transaction<'_>,
-    intent: &mut Intent,
-    failure: PaymentFailure,
-    base: &str,
-) -> Result<(), Fault> {
-    intent.status = Status::RequiresPaymentMethod;
-    intent.payment_method = None;
-    intent.failure = Some(failure);
-    announce(tx, intent, if intent.is_setup() { "setup_failed" } else { "payment_failed" }, base)
-}
-
-fn announce(tx: &mut Transaction<'_>, intent: &Intent, event: &str, base: &str) -> Result<(), Fault> {
     webhooks::enqueue(tx, &format!("{}.{event}", intent.object()), &to_json(intent, base))
 }
 
-fn response(tx: &Transaction<'_>, intent: &Intent, form: &Form, base: &str) -> ApiResult {
+pub(crate) fn response(tx: &Transaction<'_>, intent: &Intent, form: &Form, base: &str) -> ApiResult {
     let mut value = to_json(intent, base);
     if form.lists("expand", "payment_method")
         && let Some(method) = methods::find_optional(tx, intent.payment_method.as_deref())?

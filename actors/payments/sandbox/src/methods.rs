@@ -1,18 +1,23 @@
-//! PaymentMethods: creates an id for a card. The card number is not stored.
+//! PaymentMethods: creates an id for a card or for iDEAL. The card number is not stored.
 
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use store::Fault;
 
-use crate::cards::Card;
+use crate::cards::{Behaviour, Card};
 use crate::database::{Transaction, now_secs, random_id};
 use crate::form::Form;
 use crate::response::{ApiResponse, ApiResult, invalid_param, not_found};
 
-#[derive(Debug, Clone, Serialize, Deserialize)]
+/// The types of payment methods.
+pub(crate) const CARD: &str = "card";
+pub(crate) const IDEAL: &str = "ideal";
+
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Method {
     pub id: String,
-    pub card: Card,
+    /// `None` for iDEAL.
+    pub card: Option<Card>,
     pub exp_month: u32,
     pub exp_year: u32,
     pub created: u64,
@@ -20,10 +25,19 @@ pub(crate) struct Method {
     pub customer: Option<String>,
 }
 
+impl Method {
+    /// With iDEAL, the guest always approves the payment at her own bank.
+    pub fn behaviour(&self) -> Behaviour {
+        self.card.as_ref().map_or(Behaviour::Authenticates, |card| card.behaviour)
+    }
+}
+
 /// `POST /v1/payment_methods`, from a page, with the publishable key.
 pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form) -> ApiResult {
-    if form.get("type") != Some("card") {
-        return Ok(invalid_param("type", "The sandbox bank knows cards only."));
+    match form.get("type") {
+        Some(CARD) => {}
+        Some(IDEAL) => return Ok(add(tx, Method::default())),
+        _ => return Ok(invalid_param("type", "The sandbox bank has cards and iDEAL only.")),
     }
     let number: String =
         form.get("card[number]").unwrap_or_default().chars().filter(|c| !" -".contains(*c)).collect();
@@ -45,16 +59,13 @@ pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form) -> ApiResult {
     if !digits.contains(&cvc.len()) || !cvc.bytes().all(|byte| byte.is_ascii_digit()) {
         return Ok(wrong("invalid_cvc", "cvc", "Your card's security code is invalid."));
     }
-    let method = Method {
-        id: random_id("pm_"),
-        card,
-        exp_month: month,
-        exp_year: year,
-        created: now_secs(),
-        customer: None,
-    };
+    Ok(add(tx, Method { card: Some(card), exp_month: month, exp_year: year, ..Method::default() }))
+}
+
+fn add(tx: &mut Transaction<'_>, method: Method) -> ApiResponse {
+    let method = Method { id: random_id("pm_"), created: now_secs(), ..method };
     tx.put(&format!("method/{}", method.id), &method);
-    Ok(ApiResponse::ok(to_json(&method)))
+    ApiResponse::ok(to_json(&method))
 }
 
 /// `GET /v1/payment_methods/{id}`.
@@ -71,7 +82,7 @@ pub(crate) fn find(tx: &Transaction<'_>, id: &str) -> Result<Option<Method>, Fau
         let (year, _) = today();
         return Ok(Some(Method {
             id: id.to_owned(),
-            card,
+            card: Some(card),
             exp_month: 12,
             exp_year: year + 3,
             created: now_secs(),
@@ -86,19 +97,24 @@ pub(crate) fn find_optional(tx: &Transaction<'_>, id: Option<&str>) -> Result<Op
 }
 
 pub(crate) fn to_json(method: &Method) -> Value {
-    json!({
-        "id": method.id,
-        "object": "payment_method",
-        "type": "card",
-        "billing_details": {"name": null, "email": null},
-        "card": {
-            "brand": method.card.brand,
-            "last4": method.card.last4,
+    let card = method.card.as_ref().map(|card| {
+        json!({
+            "brand": card.brand,
+            "last4": card.last4,
             "exp_month": method.exp_month,
             "exp_year": method.exp_year,
             "funding": "credit",
-            "fingerprint": format!("{}{}", method.card.brand, method.card.last4),
-        },
+            "fingerprint": format!("{}{}", card.brand, card.last4),
+        })
+    });
+    let (kind, details) =
+        card.map_or_else(|| (IDEAL, json!({"bank": "ing", "bic": "INGBNL2A"})), |card| (CARD, card));
+    json!({
+        "id": method.id,
+        "object": "payment_method",
+        "type": kind,
+        "billing_details": {"name": null, "email": null},
+        kind: details,
         "created": method.created,
         "customer": method.customer,
         "livemode": false,

@@ -7,8 +7,9 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use store::Fault;
 
+use crate::balance::{self, Kind};
 use crate::cards::Behaviour;
-use crate::charges::Charge;
+use crate::charges::{self, Charge};
 use crate::database::{Transaction, now_millis, now_secs, random_id};
 use crate::form::Form;
 use crate::intents::{self, Intent, Status};
@@ -116,6 +117,8 @@ pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form, delay: Duration) -> 
     tx.put(&format!("refund/{}", refund.id), &refund);
     tx.put(&format!("refunds-of/{}/{:020}", intent.id, refund.sequence), &refund.id);
     lists::append(tx, Refund::KIND, &refund.id, &refund);
+    let kind = if charges::is_by_card(charge) { Kind::Refund } else { Kind::PaymentRefund };
+    balance::add(tx, kind, Some(&refund.id), (-amount, &refund.currency))?;
     if let Some(status) = later {
         let due = now_millis() + u64::try_from(delay.as_millis()).unwrap_or(u64::MAX / 2);
         tx.put(&format!("later/{due:020}/{}", refund.id), &DueChange { refund: refund.id.clone(), status });
@@ -171,6 +174,9 @@ pub(crate) fn change(tx: &mut Transaction<'_>, id: &str, status: RefundStatus) -
     let Some(refund) = tx.get::<Refund>(&row)?.filter(changes) else { return Ok(()) };
     let refund = Refund { status, ..refund };
     tx.put(&row, &refund);
+    if status == RefundStatus::Failed {
+        balance::add(tx, Kind::RefundFailure, Some(id), (refund.amount, &refund.currency))?;
+    }
     let kind = if status == RefundStatus::Failed { "refund.failed" } else { "refund.updated" };
     webhooks::enqueue(tx, kind, &to_json(&refund))
 }
@@ -196,7 +202,7 @@ fn behaviour(tx: &Transaction<'_>, intent: &Intent, charge: &str) -> Result<Opti
     let charge = tx.get::<Charge>(&format!("charge/{charge}"))?;
     let method = charge.map(|charge| charge.payment_method).or_else(|| intent.payment_method.clone());
     let method = methods::find_optional(tx, method.as_deref())?;
-    Ok(method.map(|method| method.card.behaviour))
+    Ok(method.map(|method| method.behaviour()))
 }
 
 pub(crate) fn to_json(refund: &Refund) -> Value {

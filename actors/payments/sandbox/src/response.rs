@@ -33,6 +33,11 @@ impl ApiResponse {
         Self { status, body: Body::Empty, headers: Vec::new() }
     }
 
+    /// `null` for a page or an empty response.
+    pub fn into_json(self) -> Value {
+        if let Body::Json(body) = self.body { body } else { Value::Null }
+    }
+
     #[must_use]
     pub fn with(mut self, name: &'static str, value: impl Into<String>) -> Self {
         self.headers.push((name, value.into()));

@@ -15,7 +15,10 @@ use crate::faults::{Fault, Faults, Operation};
 use crate::form::Form;
 use crate::response::{ApiResponse, Body, invalid, not_found, server_error, unauthorized};
 use crate::webhooks::WebhookTarget;
-use crate::{charges, control, customers, disputes, idempotency, intents, methods, page, refunds};
+use crate::{
+    attempts, balance, capture, charges, checkout, control, customers, disputes, idempotency, intents,
+    methods, page, payouts, refunds,
+};
 
 /// The longest request body, in bytes.
 const BODY_BYTES_MAX: usize = 64 * 1024;
@@ -27,7 +30,7 @@ pub(crate) struct Bank {
     pub secret_key: String,
     pub publishable_key: String,
     pub webhook_secret: String,
-    /// The base URL of 3-D Secure pages.
+    /// The base URL of the pages for guests.
     pub base_url: String,
     pub refund_delay: Duration,
     pub target: RwLock<Option<WebhookTarget>>,
@@ -111,7 +114,7 @@ impl Bank {
             ("OPTIONS", ["v1", "payment_methods"]) => return Ok(cors(ApiResponse::empty(204))),
             ("GET", ["3ds", id, action]) => {
                 tx.act_for_owner_of(id)?;
-                let intent = intents::awaiting(tx, id, action)?;
+                let intent = attempts::awaiting(tx, id, action)?;
                 return Ok(
                     intent.map_or_else(page::nothing_to_confirm, |intent| page::confirmation_form(&intent))
                 );
@@ -120,10 +123,14 @@ impl Bank {
                 let form = text.and_then(Form::read).unwrap_or_default();
                 let success = form.get("outcome") == Some("complete");
                 tx.act_for_owner_of(id)?;
-                let intent = intents::authenticated(tx, id, action, success, base)?;
+                let intent = attempts::authenticated(tx, id, action, success, base)?;
                 return Ok(intent.map_or_else(page::nothing_to_confirm, |intent| {
                     page::redirect_to_merchant(&intent, intent.status == intents::Status::Succeeded)
                 }));
+            }
+            ("GET", ["checkout", id]) => return checkout::visit(tx, id, None, base),
+            ("POST", ["checkout", id]) => {
+                return checkout::visit(tx, id, text.and_then(Form::read).as_ref(), base);
             }
             _ => {}
         }
@@ -145,6 +152,9 @@ impl Bank {
             ("POST", ["_sandbox", "webhooks"]) => return Ok(control::webhooks(self, &request.body)),
             _ => {}
         }
+        if let Some(refusal) = accounts::lacking_permission(tx, &path)? {
+            return Ok(refusal);
+        }
         let Some(form) = text.and_then(Form::read) else {
             return Ok(invalid("The parameters cannot be read."));
         };
@@ -155,7 +165,7 @@ impl Bank {
         {
             return Ok(response);
         }
-        if let ("POST", ["v1", "payment_intents" | "setup_intents"] | [.., "confirm"]) =
+        if let ("POST", ["v1", "payment_intents" | "setup_intents"] | [.., "confirm" | "sessions"]) =
             (request.method.as_str(), path.as_slice())
             && let Some(refusal) = accounts::refusal(tx, request.key.as_deref().unwrap_or_default(), &form)?
         {
@@ -180,6 +190,17 @@ impl Bank {
             ("POST", ["v1", "payment_intents" | "setup_intents", id, "cancel"]) => {
                 intents::cancel(tx, id, &form, base)?
             }
+            ("POST", ["v1", "payment_intents", id, "capture"]) => capture::capture(tx, id, &form, base)?,
+            ("POST", ["_sandbox", "payment_intents", id, "expire"]) => capture::expire(tx, id, base)?,
+            ("POST", ["v1", "checkout", "sessions"]) => checkout::create(tx, &form, base)?,
+            ("GET", ["v1", "checkout", "sessions", id]) => checkout::retrieve(tx, id, base)?,
+            ("POST", ["v1", "checkout", "sessions", id, "expire"]) => checkout::expire(tx, id, base)?,
+            ("GET", ["v1", "balance_transactions"]) => balance::list(tx, &form)?,
+            ("POST", ["_sandbox", "fees"]) => balance::charge_fee(tx, &form)?,
+            ("POST", [root @ ("v1" | "_sandbox"), "payouts"]) => payouts::create(tx, &form, *root != "v1")?,
+            ("GET", ["v1", "payouts"]) => payouts::list(tx, &form)?,
+            ("GET", ["v1", "payouts", id]) => payouts::retrieve(tx, id)?,
+            ("POST", ["_sandbox", "payouts", id, "fail"]) => payouts::fail(tx, id)?,
             ("POST", ["v1", "refunds"]) => refunds::create(tx, &form, self.refund_delay)?,
             ("GET", ["v1", "refunds"]) => refunds::list(tx, &form)?,
             ("GET", ["v1", "refunds", id]) => refunds::retrieve(tx, id)?,
@@ -248,7 +269,9 @@ impl Bank {
 fn operation(request: &ApiRequest) -> Option<Operation> {
     let path: Vec<&str> = request.path.trim_matches('/').split('/').collect();
     match (request.method.as_str(), path.as_slice()) {
-        ("POST", ["v1", "payment_intents" | "setup_intents"]) => Some(Operation::Create),
+        ("POST", ["v1", "payment_intents" | "setup_intents"] | ["v1", "checkout", "sessions"]) => {
+            Some(Operation::Create)
+        }
         ("GET", ["v1", "payment_intents" | "setup_intents", _]) => Some(Operation::Retrieve),
         ("POST", ["v1", "payment_intents" | "setup_intents", _, "confirm"]) => Some(Operation::Confirm),
         ("POST", ["v1", "payment_intents" | "setup_intents", _, "cancel"]) => Some(Operation::Cancel),

@@ -36,7 +36,7 @@ pub struct Options {
     pub publishable_key: Option<String>,
     /// The address and the secret of webhooks; they can be set later.
     pub webhook: Option<(String, String)>,
-    /// The base URL of 3-D Secure pages, if it is not the bank's own address.
+    /// The base URL of the pages for guests, if it is not the bank's own address.
     pub public_url: Option<String>,
     /// The delay after which refunds of `pm_card_pendingRefund` and `pm_card_refundFail` change.
     pub refund_delay: Duration,

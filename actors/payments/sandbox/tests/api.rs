@@ -3,66 +3,11 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use sandbox_bank::{Options, Running, Sandbox};
+use sandbox_bank::{Options, Sandbox};
 use serde_json::Value;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
-struct TestBank {
-    bank: Running,
-    http: reqwest::Client,
-}
-
-async fn start(dir: &std::path::Path) -> TestBank {
-    let options = Options { refund_delay: Duration::from_millis(20), ..Options::new(dir) };
-    let bank = Sandbox::start(options).await.expect("the bank opens");
-    let http = reqwest::Client::builder()
-        .no_proxy()
-        .redirect(reqwest::redirect::Policy::none())
-        .build()
-        .expect("a client");
-    TestBank { bank, http }
-}
-
-impl TestBank {
-    async fn post(&self, path: &str, key: Option<&str>, form: &[(&str, &str)]) -> (u16, Value) {
-        let request = self
-            .http
-            .post(format!("{}{path}", self.bank.base_url))
-            .bearer_auth(&self.bank.secret_key)
-            .form(form);
-        read(key.into_iter().fold(request, |request, key| request.header("Idempotency-Key", key))).await
-    }
-
-    async fn get(&self, path: &str) -> (u16, Value) {
-        read(self.http.get(format!("{}{path}", self.bank.base_url)).bearer_auth(&self.bank.secret_key)).await
-    }
-
-    async fn intent(&self, method: &str) -> String {
-        let (_, intent) = self
-            .post(
-                "/v1/payment_intents",
-                None,
-                &[("amount", "1000"), ("currency", "eur"), ("payment_method", method)],
-            )
-            .await;
-        intent["id"].as_str().unwrap_or_else(|| panic!("{intent}")).to_owned()
-    }
-
-    async fn confirm(&self, intent: &str) -> (u16, Value) {
-        self.post(
-            &format!("/v1/payment_intents/{intent}/confirm"),
-            None,
-            &[("return_url", "https://shop.example/?a=1#end")],
-        )
-        .await
-    }
-}
-
-async fn read(request: reqwest::RequestBuilder) -> (u16, Value) {
-    let response = request.send().await.expect("a response");
-    let status = response.status().as_u16();
-    (status, serde_json::from_slice(&response.bytes().await.expect("a body")).unwrap_or(Value::Null))
-}
+use crate::common::*;
 
 #[tokio::test]
 async fn amounts_follow_the_rules_of_their_currency() {
@@ -144,7 +89,7 @@ async fn invalid_requests_are_rejected() {
         (vec![("amount", "1000000000000"), ("currency", "eur")], 400),
         (vec![("amount", "1"), ("currency", "euro")], 400),
         (vec![("amount", "1"), ("currency", "eur"), ("payment_method", "pm_nobody")], 400),
-        (vec![("amount", "1"), ("currency", "eur"), ("capture_method", "manual")], 400),
+        (vec![("amount", "100"), ("currency", "eur"), ("payment_method_types[]", "card")], 400),
     ] {
         assert_eq!(client.post("/v1/payment_intents", None, &form).await.0, status, "{form:?}");
     }

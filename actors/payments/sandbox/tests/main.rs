@@ -1,3 +1,6 @@
 //! Integration tests of `sandbox-bank`.
 
 mod api;
+mod checkout;
+mod common;
+mod money;
