@@ -16,5 +16,6 @@ mod mismatch;
 mod reconciliation;
 mod repeated_charges;
 mod retention;
+mod stripe_types;
 mod tables;
 mod walk;
