@@ -45,7 +45,7 @@ async function charges({ server, id }) {
   const charge = (reservation) => server.api("POST", `/v1/reservations/${reservation}/folio/lines`, line);
   const cost = async (reservation) => (await cpuAndMemory(server.pid(), () => charge(reservation))).ms;
   const [longStay, empty, long] = [await stayToday(), [], []];
-  await inParallel(LINES, 1, () => charge(longStay));
+  await profiled("long folio", server, () => inParallel(LINES, 1, () => charge(longStay)));
   await server.untilIdle();
   while (long.length < size(21, 1)) {
     empty.push(await cost(await stayToday()));
