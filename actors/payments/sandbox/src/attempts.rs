@@ -33,7 +33,7 @@ pub(crate) fn decide(
     let Some(method) = methods::find_optional(tx, intent.payment_method.as_deref())? else { return Ok(None) };
     intent.action = None;
     if success {
-        let decline = method.behaviour().decline(intent.is_setup());
+        let decline = method.card.behaviour.decline(intent.is_setup());
         charge(tx, &mut intent, &method, decline, base)?;
     } else {
         fail(tx, &mut intent, PaymentFailure::NotAuthenticated, base)?;
@@ -58,13 +58,13 @@ pub(crate) fn confirm_now(
     let Some(method) = methods::find_optional(tx, intent.payment_method.as_deref())? else {
         return Ok(invalid("You cannot confirm this PaymentIntent: it has no payment method."));
     };
-    if method.card.is_none() && !intent.method_kinds.iter().any(|kind| kind == methods::IDEAL) {
+    if method.is_ideal && !intent.method_kinds.iter().any(|kind| kind == methods::IDEAL) {
         return Ok(invalid_param(
             "payment_method",
             "This intent does not allow the type of the PaymentMethod.",
         ));
     }
-    if method.card.as_ref().is_some_and(|card| card.brand == "amex")
+    if method.card.brand == "amex"
         && !intent.is_setup()
         && let Some(refused) = beyond_limits(intent.amount, &intent.currency, currencies::AMEX_AMOUNT_MAX)
     {
@@ -74,7 +74,7 @@ pub(crate) fn confirm_now(
         intent.return_url = Some(url.to_owned());
     }
     intent.failure = None;
-    let behaviour = method.behaviour();
+    let behaviour = method.card.behaviour;
     let is_away = form.get("off_session") == Some("true");
     let is_exempt = form.get(MOTO) == Some("true") || (is_away && saved_cards::is_exempt(&method));
     if behaviour == Behaviour::Processes {
@@ -115,7 +115,7 @@ fn charge(
         intent.status = Status::RequiresCapture;
         announce(tx, intent, "amount_capturable_updated", base)?;
     } else {
-        intent.shortfall = i64::from(method.behaviour() == Behaviour::PaysLess && !intent.is_setup());
+        intent.shortfall = i64::from(method.card.behaviour == Behaviour::PaysLess && !intent.is_setup());
         succeed(tx, intent, base)?;
     }
     checkout::complete(tx, intent, base)
@@ -128,7 +128,7 @@ pub(crate) fn succeed(tx: &mut Transaction<'_>, intent: &mut Intent, base: &str)
     charges::capture(tx, intent)?;
     announce(tx, intent, "succeeded", base)?;
     let behaviour =
-        methods::find_optional(tx, intent.payment_method.as_deref())?.map(|method| method.behaviour());
+        methods::find_optional(tx, intent.payment_method.as_deref())?.map(|method| method.card.behaviour);
     if let (Some(Behaviour::Disputed(claim, count)), false) = (behaviour, intent.is_setup()) {
         for _ in 0..count {
             disputes::open(tx, intent, intent.received(), claim)?;

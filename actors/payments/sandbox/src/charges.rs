@@ -39,7 +39,7 @@ pub(crate) fn attempt(
     decline: Option<Decline>,
 ) -> Result<Charge, Fault> {
     let charge = Charge {
-        id: random_id(if method.card.is_some() { "ch_" } else { "py_" }),
+        id: random_id(if method.is_ideal { "py_" } else { "ch_" }),
         intent: intent.id.clone(),
         amount: intent.amount,
         currency: intent.currency.clone(),

@@ -13,30 +13,29 @@ use crate::response::{ApiResponse, ApiResult, invalid_param, not_found};
 pub(crate) const CARD: &str = "card";
 pub(crate) const IDEAL: &str = "ideal";
 
-#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Method {
     pub id: String,
-    /// `None` for iDEAL.
-    pub card: Option<Card>,
+    pub card: Card,
     pub exp_month: u32,
     pub exp_year: u32,
     pub created: u64,
     /// The customer for whom it was saved.
     pub customer: Option<String>,
-}
-
-impl Method {
-    /// With iDEAL, the guest always approves the payment at her own bank.
-    pub fn behaviour(&self) -> Behaviour {
-        self.card.as_ref().map_or(Behaviour::Authenticates, |card| card.behaviour)
-    }
+    /// If so, its `card` has only a behaviour: the guest approves each payment at her own bank.
+    #[serde(default)]
+    pub is_ideal: bool,
 }
 
 /// `POST /v1/payment_methods`, from a page, with the publishable key.
 pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form) -> ApiResult {
     match form.get("type") {
         Some(CARD) => {}
-        Some(IDEAL) => return Ok(add(tx, Method::default())),
+        Some(IDEAL) => {
+            let card =
+                Card { brand: String::new(), last4: String::new(), behaviour: Behaviour::Authenticates };
+            return Ok(add(tx, card, (0, 0), true));
+        }
         _ => return Ok(invalid_param("type", "The sandbox bank has cards and iDEAL only.")),
     }
     let number: String =
@@ -59,11 +58,17 @@ pub(crate) fn create(tx: &mut Transaction<'_>, form: &Form) -> ApiResult {
     if !digits.contains(&cvc.len()) || !cvc.bytes().all(|byte| byte.is_ascii_digit()) {
         return Ok(wrong("invalid_cvc", "cvc", "Your card's security code is invalid."));
     }
-    Ok(add(tx, Method { card: Some(card), exp_month: month, exp_year: year, ..Method::default() }))
+    Ok(add(tx, card, (month, year), false))
 }
 
-fn add(tx: &mut Transaction<'_>, method: Method) -> ApiResponse {
-    let method = Method { id: random_id("pm_"), created: now_secs(), ..method };
+fn add(
+    tx: &mut Transaction<'_>,
+    card: Card,
+    (exp_month, exp_year): (u32, u32),
+    is_ideal: bool,
+) -> ApiResponse {
+    let (id, created) = (random_id("pm_"), now_secs());
+    let method = Method { id, card, exp_month, exp_year, created, customer: None, is_ideal };
     tx.put(&format!("method/{}", method.id), &method);
     ApiResponse::ok(to_json(&method))
 }
@@ -82,11 +87,12 @@ pub(crate) fn find(tx: &Transaction<'_>, id: &str) -> Result<Option<Method>, Fau
         let (year, _) = today();
         return Ok(Some(Method {
             id: id.to_owned(),
-            card: Some(card),
+            card,
             exp_month: 12,
             exp_year: year + 3,
             created: now_secs(),
             customer: None,
+            is_ideal: false,
         }));
     }
     tx.get(&format!("method/{id}"))
@@ -97,18 +103,16 @@ pub(crate) fn find_optional(tx: &Transaction<'_>, id: Option<&str>) -> Result<Op
 }
 
 pub(crate) fn to_json(method: &Method) -> Value {
-    let card = method.card.as_ref().map(|card| {
-        json!({
-            "brand": card.brand,
-            "last4": card.last4,
-            "exp_month": method.exp_month,
-            "exp_year": method.exp_year,
-            "funding": "credit",
-            "fingerprint": format!("{}{}", card.brand, card.last4),
-        })
+    let card = json!({
+        "brand": method.card.brand,
+        "last4": method.card.last4,
+        "exp_month": method.exp_month,
+        "exp_year": method.exp_year,
+        "funding": "credit",
+        "fingerprint": format!("{}{}", method.card.brand, method.card.last4),
     });
     let (kind, details) =
-        card.map_or_else(|| (IDEAL, json!({"bank": "ing", "bic": "INGBNL2A"})), |card| (CARD, card));
+        if method.is_ideal { (IDEAL, json!({"bank": "ing", "bic": "INGBNL2A"})) } else { (CARD, card) };
     json!({
         "id": method.id,
         "object": "payment_method",

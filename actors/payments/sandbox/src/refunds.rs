@@ -202,7 +202,7 @@ fn behaviour(tx: &Transaction<'_>, intent: &Intent, charge: &str) -> Result<Opti
     let charge = tx.get::<Charge>(&format!("charge/{charge}"))?;
     let method = charge.map(|charge| charge.payment_method).or_else(|| intent.payment_method.clone());
     let method = methods::find_optional(tx, method.as_deref())?;
-    Ok(method.map(|method| method.behaviour()))
+    Ok(method.map(|method| method.card.behaviour))
 }
 
 pub(crate) fn to_json(refund: &Refund) -> Value {

@@ -33,7 +33,7 @@ pub(crate) fn check(
 
 /// Saves the card of an intent that has succeeded, if it asks for that. A token stands for a new card each time.
 pub(crate) fn attach(tx: &mut Transaction<'_>, intent: &mut Intent, method: &Method) {
-    if intent.usage.is_none() || intent.customer.is_none() || method.card.is_none() {
+    if intent.usage.is_none() || intent.customer.is_none() || method.is_ideal {
         return;
     }
     let id = if method.id.starts_with("pm_card_") { random_id("pm_") } else { method.id.clone() };
@@ -44,5 +44,5 @@ pub(crate) fn attach(tx: &mut Transaction<'_>, intent: &mut Intent, method: &Met
 
 /// Whether the issuer waives 3-D Secure while the cardholder is away.
 pub(crate) fn is_exempt(method: &Method) -> bool {
-    method.customer.is_some() && method.behaviour() == Behaviour::AuthenticatesOnSetup
+    method.customer.is_some() && method.card.behaviour == Behaviour::AuthenticatesOnSetup
 }
